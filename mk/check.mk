@@ -11,7 +11,7 @@ UNIT_TESTS  = $(if $(filter asan,$(PROFILE)),$(filter-out $(CALM_TESTS),$(TESTS)
 
 # What runs under the thread sanitizer: the folders whose programs start threads, or rest on code that does.
 TSAN_TESTS = $(filter $(THREADED:%.c=$(O)/%) \
-                      $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/mongod/% unit/runtime/%),$(TESTS))
+                      $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/mongod/% unit/runtime/%),$(TESTS))
 
 CHECK_FAST_STAGES += format-check tools-check arch-check headers-check pure-check@release check-unit@release
 CHECK_STAGES      += lint check-unit@asan check-commands@asan check-threads@tsan check-planted-race@tsan
@@ -70,7 +70,7 @@ arch-check:
 	@tools/arch-check
 
 # What rules without I/O are made of, and the libraries below them that they may call.
-PURE    = $(filter $(O)/src/domain/% $(O)/src/tables/%,$(LIB_OBJS))
+PURE    = $(filter $(O)/src/domain/% $(O)/src/formats/%,$(LIB_OBJS))
 FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer clock sha256 stamp text uuid,$(O)/src/base/$f.o)
 
 ## make pure-check      do the compiled rules import no I/O, clock or allocator? (of the shipped build: PROFILE=release)

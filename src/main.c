@@ -7,7 +7,7 @@
 #include "evidenced/base/config.h"
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
-#include "evidenced/http/daemon.h"
+#include "evidenced/daemon/daemon.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -2,11 +2,11 @@
  * describe: the tables the API is made of, as JSON on standard output. api/generate.mjs makes the description of the
  * API from it, so what clients read cannot differ from what the service does.
  */
+#include "evidenced/api/problem.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/commands/bodies.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/error_codes.h"
-#include "evidenced/http/problem.h"
 #include "evidenced/read/views.h"
 
 #include <jansson.h>

@@ -9,7 +9,7 @@
 #include "evidenced/base/roff.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/ctl/command_line.h"
-#include "evidenced/http/figures.h"
+#include "evidenced/metrics/figures.h"
 
 static void line(struct evd_buffer *to, const char *text) {
     evd_roff_line(to, evd_text_from(text));

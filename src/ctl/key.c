@@ -3,9 +3,9 @@
  */
 #include "say.h"
 
+#include "evidenced/auth/token_mint.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
-#include "evidenced/http/token_mint.h"
 
 enum { USUAL_TTL = 3600, ERROR_BYTES = 256 };
 

@@ -5,7 +5,7 @@
 #include "body.h"
 #include "say.h"
 
-#include "evidenced/http/token.h"
+#include "evidenced/auth/token.h"
 
 static enum evd_ctl_exit create(struct evd_ctl *ctl) {
     json_t *body = json_pack("{s:s}", "name", ctl->operands[0]);

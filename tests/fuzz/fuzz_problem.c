@@ -4,9 +4,9 @@
  * Input: the outcome, the reason, how many errors, flags (below), one byte each; then texts, separated by 0xFF. Texts
  * are UTF-8, as everything a problem is made of is by contract; what is not is left out.
  */
+#include "evidenced/api/problem.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/http/problem.h"
 #include "evidenced/records/json.h"
 
 #include <jansson.h>

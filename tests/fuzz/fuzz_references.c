@@ -6,8 +6,8 @@
  */
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/tables/csv_write.h"
-#include "evidenced/tables/references.h"
+#include "evidenced/formats/csv_write.h"
+#include "evidenced/formats/references.h"
 
 #include "expect.h"
 

@@ -4,11 +4,11 @@
  * What decodes is UTF-8 without NUL, and escaped anew it decodes to the same. What the router finds is what walking all
  * templates finds, segment by segment; the ids it gives are the path's, in lower case, and all others are nil.
  */
+#include "evidenced/api/router.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/commands/table.h"
-#include "evidenced/http/router.h"
 
 #include "../../src/http/target.h"
 #include "expect.h"

@@ -6,10 +6,10 @@
  *   C  a header, a line end and claims, signed here: who passes has the claims that another reading of them allows
  *   K  a key set: refused with a sentence, or of as many keys as it says, none of them private
  */
+#include "evidenced/auth/token.h"
 #include "evidenced/base/limits.h"
-#include "evidenced/http/token.h"
 
-#include "../../src/http/base64url.h"
+#include "../../src/auth/base64url.h"
 #include "expect.h"
 #include "token_keys.h"
 

@@ -6,7 +6,7 @@
 
 #include "bench.h"
 
-#include "evidenced/http/router.h"
+#include "evidenced/api/router.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/store/store.h"
 

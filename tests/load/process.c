@@ -2,8 +2,8 @@
 
 #include "../support/mongo_address.h"
 
+#include "evidenced/auth/token_mint.h"
 #include "evidenced/base/clock.h"
-#include "evidenced/http/token_mint.h"
 
 #include <dirent.h>
 #include <errno.h>

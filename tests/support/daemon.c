@@ -1,8 +1,8 @@
 #include "daemon.h"
 
+#include "evidenced/auth/token_mint.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/random.h"
-#include "evidenced/http/token_mint.h"
 #include "mongo_fixture.h"
 #include "store_fixture.h"
 #include "test.h"

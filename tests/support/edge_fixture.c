@@ -3,11 +3,11 @@
 #include "edge_fixture.h"
 
 #include "edge_commands.h"
+#include "evidenced/auth/token_mint.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/log.h"
 #include "evidenced/base/random.h"
 #include "evidenced/http/spool.h"
-#include "evidenced/http/token_mint.h"
 #include "evidenced/runtime/operations.h"
 #include "evidenced/runtime/runtime.h"
 #include "store_fixture.h"

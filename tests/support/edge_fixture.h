@@ -22,7 +22,7 @@
 #ifndef EVIDENCED_TESTS_SUPPORT_EDGE_FIXTURE_H
 #define EVIDENCED_TESTS_SUPPORT_EDGE_FIXTURE_H
 
-#include "evidenced/http/edge.h"
+#include "evidenced/api/edge.h"
 #include "raw_client.h"
 #include "test.h"
 

@@ -1,0 +1,156 @@
+/*
+ * What the daemon's files share.
+ */
+#ifndef EVIDENCED_SRC_HTTP_DAEMON_PRIVATE_H
+#define EVIDENCED_SRC_HTTP_DAEMON_PRIVATE_H
+
+#include "evidenced/http/server.h"
+
+#include "systemd.h"
+
+#include "evidenced/api/edge.h"
+#include "evidenced/base/log.h"
+#include "evidenced/daemon/daemon.h"
+#include "evidenced/fleet/fleet.h"
+#include "evidenced/http/spool.h"
+#include "evidenced/operation/driver.h"
+#include "evidenced/runtime/operations.h"
+#include "evidenced/runtime/runtime.h"
+#include "evidenced/store/store.h"
+
+#include <stdatomic.h>
+#include <uv.h>
+
+struct evd_mongo_options;
+
+enum { EVD_DAEMON_ADDRESS_BYTES = 128 };
+
+enum evd_daemon_stage { EVD_STAGE_SERVING, EVD_STAGE_LINGERING, EVD_STAGE_ENDING };
+
+struct evd_daemon {
+    const struct evd_config *config;
+    const struct evd_config_input *input;
+    const struct evd_clock *clock;
+    int data; /* the data directory, locked; -1: not yet */
+    struct evd_log *log;
+    struct evd_keyring *keyring;
+    char *jwks_path; /* of the key set in use; empty: none. Owned */
+    struct evd_figures *figures;
+    struct evd_edge *edge;
+    struct evd_spool *spool;
+    struct evd_operations *operations;    /* who waits for one */
+    char handed[EVD_SYSTEMD_WHERE_BYTES]; /* the API's socket, when it was handed over; else empty */
+    struct evd_http_server *servers[EVD_DOOR_COUNT];
+    struct evd_store *store;
+    struct evd_runtime *runtime;
+    struct evd_driver *driver;              /* of operations */
+    struct evd_fleet *fleet;                /* NULL: the store is this daemon's alone */
+    char address[EVD_DAEMON_ADDRESS_BYTES]; /* as its others know it */
+
+    uv_loop_t loop;
+    uv_timer_t reaper, prober, key_watch, waits, watchdog, ender;
+    uv_signal_t terminate, interrupt, hang_up;
+    uv_work_t probe;
+    bool probing;
+    unsigned probes_missed;
+    atomic_int probed;                         /* enum evd_outcome_code */
+    enum evd_outcome_code told;                /* the readiness systemd was told; EVD_OUTCOME_COUNT: none yet */
+    char complaint[EVD_STORE_COMPLAINT_BYTES]; /* of the store's, the last that was logged */
+    enum evd_daemon_stage stage;
+    int64_t stop_begun_ms;
+    bool overdue;
+};
+
+/* daemon.c */
+
+/** Say why it cannot start. False. */
+bool evd_daemon_fail(char ret_error[EVD_DAEMON_ERROR_BYTES], const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/** Make the data directory when it is missing, and have it alone as long as the descriptor is open. -1, and a sentence,
+ * when that cannot be. */
+int evd_daemon_hold_data(const char *path, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
+/* daemon_settings.c */
+
+/** Hand what may change to whom it concerns. */
+void evd_daemon_apply(struct evd_daemon *daemon, const struct evd_config *config);
+
+/** Read the configuration and the key set again; what is unusable is logged and leaves things as they are. */
+void evd_daemon_reload(struct evd_daemon *daemon);
+
+/** Read the key set when its file has changed. */
+void evd_daemon_watch_keys(struct evd_daemon *daemon);
+
+/* daemon_store.c */
+
+/** Open the store the configuration names. False, and a sentence for the operator, when it cannot be had. */
+bool evd_daemon_open_store(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
+/** What the configuration says of MongoDB. Texts are in the arena. False, and a sentence, when the password cannot be
+ * read. */
+bool evd_daemon_mongodb(const struct evd_config *config, const struct evd_config_input *input, struct evd_arena *arena,
+                        struct evd_mongo_options *ret_options, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
+/** What /version calls the way it keeps records. */
+unsigned evd_daemon_store_format(const struct evd_daemon *daemon);
+
+/* daemon_operations.c */
+
+/** An operation was begun, or may have been: the runtime's observer; self is the daemon. */
+void evd_daemon_began(void *self, evd_uuid project, evd_uuid operation);
+void evd_daemon_may_have_begun(void *self, evd_uuid project, evd_uuid operation);
+
+/** Drive operations from now on, those of earlier starts first. */
+void evd_daemon_drive(struct evd_daemon *daemon);
+
+/** Steps that are not done yet. */
+size_t evd_daemon_steps_in_hand(const struct evd_daemon *daemon);
+
+/* daemon_fleet.c */
+
+/** What the runtime is to be opened with; NULL where nobody else writes to the store. */
+const struct evd_runtime_fleet *evd_daemon_fleet_new(struct evd_daemon *daemon);
+
+/** Take a place among the others, and wait for it as long as a call would; the daemon serves without, but writes
+ * nothing until it has one. Signals are taken by now: whoever has joined does not just vanish. */
+void evd_daemon_join(struct evd_daemon *daemon);
+
+/** Has it one? */
+bool evd_daemon_has_place(const struct evd_daemon *daemon);
+
+/** All calls are answered, and no operation is driven any more. Before the runtime is closed. */
+void evd_daemon_leave(struct evd_daemon *daemon);
+
+/* daemon_status.c: what systemd is told, where it asked. The log has a warning when it did not take it. */
+
+/** That the store is being opened, which may take as long as its log is. */
+void evd_daemon_tell_opening(const struct evd_daemon *daemon);
+
+/** That the daemon serves, from now on or again. */
+void evd_daemon_tell_serving(const struct evd_daemon *daemon);
+
+/** Whether the store takes commits, when that has changed; code as of evd_edge_set_ready. The log has the store's
+ * reasons, each when it is new. */
+void evd_daemon_tell_readiness(struct evd_daemon *daemon, enum evd_outcome_code code);
+
+/** That the configuration is being read again; evd_daemon_tell_serving ends it. */
+void evd_daemon_tell_reloading(const struct evd_daemon *daemon);
+
+void evd_daemon_tell_stopping(const struct evd_daemon *daemon);
+
+/** That the loop turns. */
+void evd_daemon_tell_alive(const struct evd_daemon *daemon);
+
+/* daemon_loop.c */
+
+/** Ask the store once, on this thread, whether it can commit. */
+void evd_daemon_probe(struct evd_daemon *daemon);
+
+/** Take signals from now on; they are acted on by the loop. */
+void evd_daemon_loop_begin(struct evd_daemon *daemon);
+
+/** Run timers and signals until the daemon is to end and nothing is in flight, or time is up. */
+void evd_daemon_loop(struct evd_daemon *daemon);
+
+#endif

@@ -1,0 +1,122 @@
+#include "evidenced/formats/csv_write.h"
+
+#include "evidenced/base/buffer.h"
+
+void evd_csv_writer_init(struct evd_csv_writer *writer, struct evd_buffer *buffer, bool as_shown) {
+    *writer = (struct evd_csv_writer){.buffer = buffer, .as_shown = as_shown};
+}
+
+/* Digits, at most one point among them, a sign in front or none. */
+static bool is_plain_number(struct evd_text cell) {
+    size_t at = cell.bytes[0] == '-' || cell.bytes[0] == '+', digits = 0, points = 0;
+    for (; at < cell.size_bytes; at++) {
+        bool is_digit = cell.bytes[at] >= '0' && cell.bytes[at] <= '9';
+        if (!is_digit && cell.bytes[at] != '.') return false;
+        digits += is_digit;
+        points += !is_digit;
+    }
+    return digits > 0 && points <= 1;
+}
+
+static bool begins_with_any(struct evd_text text, const struct evd_text *signs, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (evd_text_starts_with(text, signs[i])) return true;
+    return false;
+}
+
+static bool begins_with_sign(struct evd_text text) {
+    static const struct evd_text signs[] = {
+        EVD_TEXT_INIT("="),
+        EVD_TEXT_INIT("+"),
+        EVD_TEXT_INIT("-"),
+        EVD_TEXT_INIT("@"),
+        EVD_TEXT_INIT("\xEF\xBC\x9D"), /* full-width = + - @ */
+        EVD_TEXT_INIT("\xEF\xBC\x8B"),
+        EVD_TEXT_INIT("\xEF\xBC\x8D"),
+        EVD_TEXT_INIT("\xEF\xBC\xA0"),
+    };
+    return begins_with_any(text, signs, sizeof signs / sizeof *signs);
+}
+
+/* Would a spreadsheet take the cell for a formula? */
+static bool begins_a_formula(struct evd_text cell) {
+    static const struct evd_text spaces[] = {EVD_TEXT_INIT("\t"), EVD_TEXT_INIT("\r"), EVD_TEXT_INIT("\n")};
+    bool begins = begins_with_sign(cell) || begins_with_any(cell, spaces, sizeof spaces / sizeof *spaces);
+    return begins && !is_plain_number(cell);
+}
+
+/* The same of what one would find there that parts columns by semicolons. It would join the next cell to this one, so a
+ * number is none, and a quotation that opens and shuts is nothing. */
+static bool hides_a_formula(struct evd_text part) {
+    while (part.size_bytes > 0 && part.bytes[0] == '"')
+        part = (struct evd_text){part.bytes + 1, part.size_bytes - 1};
+    return begins_with_sign(part);
+}
+
+static bool is_special(char c) {
+    return c == ',' || c == '"' || c == '\r' || c == '\n';
+}
+
+static bool needs_quotes(struct evd_text cell) {
+    if (evd_text_trim(cell).size_bytes != cell.size_bytes) return true;
+    for (size_t i = 0; i < cell.size_bytes; i++)
+        if (is_special(cell.bytes[i])) return true;
+    return false;
+}
+
+/* With each quotation mark doubled, run by run. */
+static void add_doubled(struct evd_buffer *out, struct evd_text cell) {
+    while (cell.size_bytes > 0) {
+        const char *quote = memchr(cell.bytes, '"', cell.size_bytes);
+        size_t run = quote == NULL ? cell.size_bytes : (size_t)(quote - cell.bytes) + 1;
+        evd_buffer_add(out, cell.bytes, run);
+        if (quote != NULL) evd_buffer_add_byte(out, '"');
+        cell = (struct evd_text){cell.bytes + run, cell.size_bytes - run};
+    }
+}
+
+/* In a spreadsheet that parts columns by semicolons, whatever is quoted. */
+static bool ends_a_cell(char c) {
+    return c == ';' || c == '\r' || c == '\n';
+}
+
+/* Up to where such a spreadsheet would begin a cell. */
+static struct evd_text cut_part(struct evd_text *rest) {
+    size_t size_bytes = 0;
+    while (size_bytes < rest->size_bytes && !ends_a_cell(rest->bytes[size_bytes]))
+        size_bytes++;
+    if (size_bytes < rest->size_bytes) size_bytes++;
+    struct evd_text part = {rest->bytes, size_bytes};
+    *rest = (struct evd_text){rest->bytes + size_bytes, rest->size_bytes - size_bytes};
+    return part;
+}
+
+static void add_guarded(struct evd_buffer *out, struct evd_text cell) {
+    if (begins_a_formula(cell)) evd_buffer_add_byte(out, '\'');
+    add_doubled(out, cut_part(&cell));
+    while (cell.size_bytes > 0) {
+        struct evd_text part = cut_part(&cell);
+        if (hides_a_formula(part)) evd_buffer_add_byte(out, '\'');
+        add_doubled(out, part);
+    }
+}
+
+void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell) {
+    struct evd_buffer *out = writer->buffer;
+    if (writer->cells > 0) evd_buffer_add_byte(out, ',');
+    writer->only_empty = writer->cells++ == 0 && cell.size_bytes == 0;
+    bool is_quoted = needs_quotes(cell);
+    if (is_quoted) evd_buffer_add_byte(out, '"');
+    if (writer->as_shown)
+        add_guarded(out, cell);
+    else
+        add_doubled(out, cell);
+    if (is_quoted) evd_buffer_add_byte(out, '"');
+}
+
+void evd_csv_write_end(struct evd_csv_writer *writer) {
+    if (writer->only_empty) evd_buffer_add_text(writer->buffer, EVD_TEXT("\"\""));
+    evd_buffer_add_text(writer->buffer, EVD_TEXT("\r\n"));
+    writer->cells = 0;
+    writer->only_empty = false;
+}
