@@ -1,8 +1,8 @@
 // Writes the description of the API: openapi.yaml (3.1), openapi-3.0.json and problems/*.md.
 //
-//   generate.mjs TABLES OUT        TABLES: what tools/describe prints; OUT: the directory to write to
+//   generate.mjs TABLES OUT TEXT...   TABLES: what tools/describe prints; OUT: the directory to write to
 //
-// Facts come from TABLES, words from prose.yaml. Whatever has no words, and whatever words have no fact, is an error.
+// Facts come from TABLES, descriptions from prose.yaml and the features' TEXT files. A missing or unused one is an error.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -11,18 +11,25 @@ import { fileURLToPath } from 'node:url';
 const here = dirname(fileURLToPath(import.meta.url));
 const yaml = createRequire(join(here, '../tests/http/package.json'))('yaml');
 const tables = JSON.parse(readFileSync(process.argv[2], 'utf8'));
-const prose = yaml.parse(readFileSync(join(here, 'prose.yaml'), 'utf8'));
 const out = process.argv[3];
 
 const faults = [];
 const used = new Set();
+
+const prose = yaml.parse(readFileSync(join(here, 'prose.yaml'), 'utf8'));
+for (const file of process.argv.slice(4))
+  for (const [section, entries] of Object.entries(yaml.parse(readFileSync(file, 'utf8'))))
+    for (const [key, entry] of Object.entries(entries)) {
+      if ((prose[section] ??= {})[key] !== undefined) faults.push(`${file} repeats ${section}.${key}`);
+      prose[section][key] = entry;
+    }
 
 // The words at this place of prose.yaml; noted as used.
 function words(...path) {
   let at = prose;
   for (const step of path) at = at?.[step];
   if (at === undefined) {
-    faults.push(`prose.yaml has no ${path.join('.')}`);
+    faults.push(`the API text has no ${path.join('.')}`);
     return '';
   }
   used.add(path.join('\u0000'));
@@ -281,22 +288,27 @@ function headerParameters() {
 // Query parameters. Those whose values are no closed set of the tables have their schemas here.
 const componentOf = name => ({ stage: 'PoolStage', state: 'PoolState' })[name] ?? name[0].toUpperCase() + name.slice(1);
 
-function querySchema({ name, values, most }) {
-  const own = {
-    limit: () => ({ type: 'integer', minimum: 1, maximum: tables.limits.page, default: tables.limits.pageDefault }),
-    stage: () => ({ type: 'string', format: 'uuid' }),
-    state: () => enumeration('pool_state'),
-    result: () => enumeration('row_result'),
-    label: () => ({ type: 'array', maxItems: most, items: { ...text(tables.limits.nameBytes), minLength: 1 } }),
-  };
-  if (own[name] !== undefined) return own[name]();
-  if (values === null) return { type: 'string' };
-  return values.includes('true') ? { type: 'boolean', default: false } : { type: 'string', enum: values };
+function querySchema({ name, kind, values, max, maxCount, shared }) {
+  const set = shared && { state: 'pool_state', result: 'row_result' }[name];
+  if (set) return enumeration(set);
+  if (maxCount > 0) return { type: 'array', maxItems: maxCount, items: { ...text(max), minLength: 1 } };
+  return {
+    text: { type: 'string' },
+    flag: { type: 'boolean', default: false },
+    choice: { type: 'string', enum: values },
+    number: { type: 'integer', minimum: 1, maximum: max, ...(name === 'limit' && { default: tables.limits.pageDefault }) },
+    uuid: { type: 'string', format: 'uuid' },
+  }[kind];
 }
 
-function queryParameters() {
-  for (const fact of tables.parameters)
-    components.parameters[componentOf(fact.name)] = { name: fact.name, in: 'query', description: words('queries', fact.name), schema: querySchema(fact) };
+// A shared parameter is a component. A feature's own is inline, described by its operation's `query` or by `queries`.
+function queryParameter(command, fact) {
+  const own = !fact.shared && prose.operations[command.name]?.query?.[fact.name] !== undefined;
+  const description = own ? words('operations', command.name, 'query')[fact.name] : words('queries', fact.name);
+  const made = { name: fact.name, in: 'query', description, schema: querySchema(fact) };
+  if (!fact.shared) return made;
+  components.parameters[componentOf(fact.name)] = made;
+  return ref('parameters', componentOf(fact.name));
 }
 
 function pathParameter(name) {
@@ -317,8 +329,8 @@ function headersOf(command) {
 
 function parameters(command) {
   const names = [...command.path.matchAll(/\{(\w+)\}/g)].map(([, name]) => pathParameter(name));
-  names.push(...command.query.map(componentOf), ...headersOf(command));
-  return names.map(name => ref('parameters', name));
+  const refs = list => list.map(name => ref('parameters', name));
+  return [...refs(names), ...command.query.map(fact => queryParameter(command, fact)), ...refs(headersOf(command))];
 }
 
 // What is answered in lines is described by a line; a table by an example alone.
@@ -456,7 +468,6 @@ const sorted = object => Object.fromEntries(Object.entries(object).sort(([a], [b
 function document() {
   commonComponents();
   headerParameters();
-  queryParameters();
   const made = {
     openapi: '3.1.0',
     info: {
@@ -535,7 +546,7 @@ function page(outcome) {
 function checkWords() {
   const check = (path, node, depth) => {
     if (depth === 0 || typeof node !== 'object' || node === null || Array.isArray(node)) {
-      if (!used.has(path.join('\u0000'))) faults.push(`prose.yaml has ${path.join('.')}, which is nowhere`);
+      if (!used.has(path.join('\u0000'))) faults.push(`the API text has ${path.join('.')}, which is nowhere`);
       return;
     }
     for (const [key, child] of Object.entries(node)) check([...path, key], child, depth - 1);

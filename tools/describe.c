@@ -93,22 +93,20 @@ static const char *capability_name(enum evd_capability needs) {
     abort();
 }
 
-static json_t *outcomes_of(uint64_t set) {
+/* What the edge answers before a call is a command's (src/api), for any path. Late requests are only cut off. */
+static const enum evd_outcome_code *const of_the_edge =
+    EVD_OUTCOMES(EVD_MALFORMED, EVD_UNAUTHENTICATED, EVD_NOT_FOUND, EVD_METHOD_NOT_ALLOWED, EVD_LENGTH_REQUIRED,
+                 EVD_BODY_TOO_LARGE, EVD_PATH_TOO_LONG, EVD_UNSUPPORTED_MEDIA_TYPE, EVD_BUSY, EVD_HEADERS_TOO_LARGE,
+                 EVD_NOT_IMPLEMENTED, EVD_STORE_IS_UNAVAILABLE, EVD_DRAINING, EVD_OUT_OF_MEMORY);
+
+/* command NULL: those of the edge. */
+static json_t *outcomes_of(const struct evd_command *command) {
     json_t *names = json_array();
     for (int code = EVD_OK + 1; code < EVD_OUTCOME_COUNT; code++)
-        if ((set & EVD_OUTCOME_BIT(code)) != 0)
+        if (command == NULL ? evd_outcomes_contain(of_the_edge, code) : evd_command_may_return(command, code))
             json_array_append_new(names, json_string(evd_outcome_entry_of((enum evd_outcome_code)code)->name));
     return names;
 }
-
-/* What the edge answers before a call is a command's (src/http), for any path. Late requests are only cut off. */
-static const uint64_t of_the_edge = EVD_OUTCOME_BIT(EVD_MALFORMED) | EVD_OUTCOME_BIT(EVD_UNAUTHENTICATED) |
-                                    EVD_OUTCOME_BIT(EVD_NOT_FOUND) | EVD_OUTCOME_BIT(EVD_METHOD_NOT_ALLOWED) |
-                                    EVD_OUTCOME_BIT(EVD_LENGTH_REQUIRED) | EVD_OUTCOME_BIT(EVD_BODY_TOO_LARGE) |
-                                    EVD_OUTCOME_BIT(EVD_PATH_TOO_LONG) | EVD_OUTCOME_BIT(EVD_UNSUPPORTED_MEDIA_TYPE) |
-                                    EVD_OUTCOME_BIT(EVD_BUSY) | EVD_OUTCOME_BIT(EVD_HEADERS_TOO_LARGE) |
-                                    EVD_OUTCOME_BIT(EVD_NOT_IMPLEMENTED) | EVD_OUTCOME_BIT(EVD_STORE_IS_UNAVAILABLE) |
-                                    EVD_OUTCOME_BIT(EVD_DRAINING) | EVD_OUTCOME_BIT(EVD_OUT_OF_MEMORY);
 
 static const char *type_name(const struct evd_type *type) {
     return type == NULL ? NULL : type->name;
@@ -121,12 +119,28 @@ static bool is_describable(const struct evd_command *command) {
     return false;
 }
 
+static json_t *values_of(const struct evd_parameter *parameter) {
+    json_t *list = json_array();
+    for (size_t i = 0; parameter->values != NULL && parameter->values[i] != NULL; i++)
+        json_array_append_new(list, json_string(parameter->values[i]));
+    return list;
+}
+
 static json_t *query_of(const struct evd_command *command) {
-    json_t *names = json_array();
-    for (int parameter = 0; parameter < EVD_PARAMETER_COUNT; parameter++)
-        if ((command->query & EVD_PARAMETER_BIT(parameter)) != 0)
-            json_array_append_new(names, json_string(evd_parameter_name((enum evd_parameter)parameter)));
-    return names;
+    static const char *const kinds[] = {[EVD_PARAMETER_TEXT] = "text",
+                                        [EVD_PARAMETER_FLAG] = "flag",
+                                        [EVD_PARAMETER_CHOICE] = "choice",
+                                        [EVD_PARAMETER_NUMBER] = "number",
+                                        [EVD_PARAMETER_UUID] = "uuid"};
+    json_t *list = json_array();
+    for (size_t i = 0; command->query != NULL && command->query[i] != NULL; i++) {
+        const struct evd_parameter *parameter = command->query[i];
+        json_array_append_new(list, json_pack("{s:s, s:s, s:o, s:I, s:I, s:b}", "name", parameter->name, "kind",
+                                              kinds[parameter->kind], "values", values_of(parameter), "max",
+                                              (json_int_t)parameter->max, "maxCount", (json_int_t)parameter->max_count,
+                                              "shared", parameter->store != NULL));
+    }
+    return list;
 }
 
 static const char *method_name(enum evd_command_method method) {
@@ -141,13 +155,13 @@ static const char *method_name(enum evd_command_method method) {
 }
 
 static json_t *command_of(const struct evd_command *command) {
-    json_t *made = json_pack(
-        "{s:s, s:s, s:s, s:o, s:o, s:s, s:I, s:b, s:o, s:b, s:b, s:o}", "name", command->name, "method",
-        method_name(command->method), "path", command->path, "request", string_or_null(type_name(command->request)),
-        "answer", string_or_null(type_name(command->answer)), "needs", capability_name(command->needs),
-        "bodyLimitBytes", (json_int_t)command->body_limit_bytes, "idempotencyKey", evd_command_is_ledgered(command),
-        "query", query_of(command), "immutable", command->immutable, "makesProject", command->makes_project, "outcomes",
-        outcomes_of(evd_command_outcomes(command)));
+    json_t *made =
+        json_pack("{s:s, s:s, s:s, s:o, s:o, s:s, s:I, s:b, s:o, s:b, s:b, s:o}", "name", command->name, "method",
+                  method_name(command->method), "path", command->path, "request",
+                  string_or_null(type_name(command->request)), "answer", string_or_null(type_name(command->answer)),
+                  "needs", capability_name(command->needs), "bodyLimitBytes", (json_int_t)command->body_limit_bytes,
+                  "idempotencyKey", evd_command_is_ledgered(command), "query", query_of(command), "immutable",
+                  command->immutable, "makesProject", command->makes_project, "outcomes", outcomes_of(command));
     json_object_set_new(made, "writes", json_boolean(command->commit != EVD_COMMIT_READ));
     json_object_set_new(made, "beginsOperation", json_boolean(command->commit == EVD_COMMIT_OPERATION));
     json_object_set_new(made, "conditional", json_boolean(command->conditional));
@@ -155,27 +169,6 @@ static json_t *command_of(const struct evd_command *command) {
     json_object_set_new(made, "contentType", string_or_null(command->content_type));
     json_object_set_new(made, "streamed", json_boolean(command->streamed));
     return made;
-}
-
-static json_t *values_of(enum evd_parameter parameter) {
-    const char *const *values = evd_parameter_values(parameter);
-    if (values == NULL) return json_null();
-    json_t *list = json_array();
-    for (size_t i = 0; values[i] != NULL; i++)
-        json_array_append_new(list, json_string(values[i]));
-    return list;
-}
-
-/* Query parameters, whoever takes them. `most`: how often one may be there. */
-static json_t *parameters(void) {
-    json_t *list = json_array();
-    for (int i = 0; i < EVD_PARAMETER_COUNT; i++) {
-        enum evd_parameter parameter = (enum evd_parameter)i;
-        json_int_t most = parameter == EVD_PARAMETER_LABEL ? EVD_LIMIT_STUDY_LABELS : 1;
-        json_array_append_new(list, json_pack("{s:s, s:o, s:I}", "name", evd_parameter_name(parameter), "values",
-                                              values_of(parameter), "most", most));
-    }
-    return list;
 }
 
 static bool describe_commands(json_t *ret_commands, json_t *ret_types) {
@@ -253,10 +246,9 @@ static json_t *limits(void) {
 int main(void) {
     json_t *commands = json_array(), *types = json_object();
     if (!describe_commands(commands, types)) return 1;
-    json_t *all =
-        json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "version", EVD_VERSION, "limits", limits(),
-                  "parameters", parameters(), "commands", commands, "types", types, "names", names(), "outcomes",
-                  outcomes(), "reasons", reasons(), "errorCodes", error_codes(), "edge", outcomes_of(of_the_edge));
+    json_t *all = json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "version", EVD_VERSION, "limits", limits(),
+                            "commands", commands, "types", types, "names", names(), "outcomes", outcomes(), "reasons",
+                            reasons(), "errorCodes", error_codes(), "edge", outcomes_of(NULL));
     if (all == NULL || json_dumpf(all, stdout, JSON_INDENT(1)) != 0 || fputc('\n', stdout) == EOF) return 1;
     json_decref(all);
     return fflush(stdout) == 0 ? 0 : 1;

@@ -7,7 +7,7 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/records/json.h"
 
-#include <assert.h>
+#include <inttypes.h>
 
 /* Under which id. Version 8 is what derived ids have: nobody may take one of those. */
 
@@ -75,124 +75,86 @@ static struct evd_edge_reply *refuse_parameter(struct evd_edge_request *request,
     return evd_edge_malformed(request, detail, evd_buffer_text(&members));
 }
 
-static bool takes(const struct evd_edge_request *request, enum evd_parameter parameter) {
-    return (request->call.command->query & EVD_PARAMETER_BIT(parameter)) != 0;
-}
-
-/* A misspelt parameter must never be ignored: a list would silently be another one. Nor one that is there twice. */
-static struct evd_edge_reply *refuse_names(struct evd_edge_request *request) {
-    const char *names[EVD_PARAMETER_COUNT];
-    size_t count = 0;
-    for (int i = 0; i < EVD_PARAMETER_COUNT; i++) {
-        enum evd_parameter parameter = (enum evd_parameter)i;
-        if (!takes(request, parameter)) continue;
-        const char *name = names[count++] = evd_parameter_name(parameter);
-        if (parameter != EVD_PARAMETER_LABEL && evd_http_exchange_queries(request->exchange, name, NULL, 0) > 1)
-            return refuse_parameter(request, evd_text_from(name), EVD_TEXT("This parameter is given more than once."));
+static bool parse_value(const struct evd_parameter *parameter, struct evd_text text, struct evd_argument *argument) {
+    const char *const *values = evd_parameter_values(parameter);
+    switch (parameter->kind) {
+    case EVD_PARAMETER_TEXT: return parameter->max == 0 || (text.size_bytes > 0 && text.size_bytes <= parameter->max);
+    case EVD_PARAMETER_UUID: return evd_uuid_parse(text, &argument->id);
+    case EVD_PARAMETER_NUMBER:
+        return evd_text_to_u64(text, &argument->number) && argument->number >= 1 && argument->number <= parameter->max;
+    case EVD_PARAMETER_FLAG:
+    case EVD_PARAMETER_CHOICE:
+        for (; values[argument->number] != NULL; argument->number++)
+            if (evd_text_equal(text, evd_text_from(values[argument->number]))) return true;
     }
-    struct evd_text unknown = evd_http_exchange_query_beyond(request->exchange, names, count);
-    if (unknown.bytes == NULL) return NULL;
-    return refuse_parameter(request, unknown, EVD_TEXT("This resource does not take that query parameter."));
+    return false;
 }
 
-/* Bytes NULL when it is not there. */
-static struct evd_text value_of(const struct evd_edge_request *request, enum evd_parameter parameter) {
-    return evd_http_exchange_query(request->exchange, evd_parameter_name(parameter));
-}
-
-static bool take_limit(struct evd_text asked, size_t *ret_limit) {
-    uint64_t limit = EVD_LIMIT_PAGE_DEFAULT;
-    bool fits = asked.bytes == NULL || (evd_text_to_u64(asked, &limit) && limit >= 1 && limit <= EVD_LIMIT_PAGE);
-    *ret_limit = (size_t)limit;
-    return fits;
-}
-
-static struct evd_edge_reply *take_page(struct evd_edge_request *request) {
-    struct evd_page *page = &request->call.page;
-    if (!take_limit(value_of(request, EVD_PARAMETER_LIMIT), &page->limit))
-        return refuse_parameter(request, EVD_TEXT("limit"),
-                                EVD_TEXT("The parameter limit must be a number from 1 to 500."));
-    page->cursor = value_of(request, EVD_PARAMETER_CURSOR);
-    page->state = value_of(request, EVD_PARAMETER_STATE);
-    page->result = value_of(request, EVD_PARAMETER_RESULT);
-    struct evd_text stage = value_of(request, EVD_PARAMETER_STAGE);
-    if (stage.bytes != NULL && !evd_uuid_parse(stage, &page->stage))
-        return refuse_parameter(request, EVD_TEXT("stage"), EVD_TEXT("The parameter stage must be a UUID."));
-    return NULL;
-}
-
-_Static_assert(EVD_LIMIT_PAGE == 500, "the sentence says so");
-
-/* Options. */
-
-/* Which of its values a parameter has; -1 when it is not there. What is none of them ends in a refusal. */
-static struct evd_edge_reply *take_choice(struct evd_edge_request *request, enum evd_parameter parameter,
-                                          int *ret_choice) {
-    const char *const *values = evd_parameter_values(parameter), *name = evd_parameter_name(parameter);
-    struct evd_text asked = value_of(request, parameter);
-    struct evd_buffer sentence;
-    *ret_choice = -1;
-    if (asked.bytes == NULL) return NULL;
-    for (int i = 0; values[i] != NULL; i++) {
-        if (!evd_text_equal(asked, evd_text_from(values[i]))) continue;
-        *ret_choice = i;
-        return NULL;
+static struct evd_edge_reply *refuse_value(struct evd_edge_request *request, const struct evd_parameter *parameter) {
+    const char *const *values = evd_parameter_values(parameter);
+    struct evd_buffer message;
+    evd_buffer_init(&message, &request->exchange->arena, 128);
+    evd_buffer_print(&message, "The parameter %s must be ", parameter->name);
+    switch (parameter->kind) {
+    case EVD_PARAMETER_TEXT: evd_buffer_print(&message, "a text of 1 to %" PRIu64 " bytes", parameter->max); break;
+    case EVD_PARAMETER_UUID: evd_buffer_print(&message, "a UUID"); break;
+    case EVD_PARAMETER_NUMBER: evd_buffer_print(&message, "a number from 1 to %" PRIu64, parameter->max); break;
+    case EVD_PARAMETER_FLAG:
+    case EVD_PARAMETER_CHOICE:
+        evd_buffer_print(&message, "%s", values[0]);
+        for (size_t i = 1; values[i] != NULL; i++)
+            evd_buffer_print(&message, "%s%s", values[i + 1] == NULL ? " or " : ", ", values[i]);
     }
-    evd_buffer_init(&sentence, &request->exchange->arena, 128);
-    evd_buffer_print(&sentence, "The parameter %s must be %s", name, values[0]);
-    for (int i = 1; values[i] != NULL; i++)
-        evd_buffer_print(&sentence, "%s%s", values[i + 1] == NULL ? " or " : ", ", values[i]);
-    evd_buffer_add_byte(&sentence, '.');
-    return refuse_parameter(request, evd_text_from(name), evd_buffer_text(&sentence));
+    if (parameter->max_count > 0) evd_buffer_print(&message, ", and given at most %zu times", parameter->max_count);
+    evd_buffer_add_byte(&message, '.');
+    return refuse_parameter(request, evd_text_from(parameter->name), evd_buffer_text(&message));
 }
 
-static bool take_labels(struct evd_edge_request *request, struct evd_options *options) {
-    if (!takes(request, EVD_PARAMETER_LABEL)) return true;
-    struct evd_text *labels = EVD_NEW_ARRAY(&request->exchange->arena, struct evd_text, EVD_LIMIT_STUDY_LABELS);
-    size_t count = evd_http_exchange_queries(request->exchange, evd_parameter_name(EVD_PARAMETER_LABEL), labels,
-                                             EVD_LIMIT_STUDY_LABELS);
-    if (count > EVD_LIMIT_STUDY_LABELS) return false;
+static struct evd_edge_reply *take_argument(struct evd_edge_request *request, const struct evd_parameter *parameter,
+                                            struct evd_argument *ret_argument) {
+    size_t count = evd_http_exchange_queries(request->exchange, parameter->name, NULL, 0);
+    if (count == 0) return NULL;
+    if (count > 1 && parameter->max_count == 0)
+        return refuse_parameter(request, evd_text_from(parameter->name),
+                                EVD_TEXT("This parameter is given more than once."));
+    if (count > 1 && count > parameter->max_count) return refuse_value(request, parameter);
+    struct evd_text *texts = EVD_NEW_ARRAY(&request->exchange->arena, struct evd_text, count);
+    (void)evd_http_exchange_queries(request->exchange, parameter->name, texts, count);
+    struct evd_argument argument = {.texts = texts, .count = count};
     for (size_t i = 0; i < count; i++)
-        if (labels[i].size_bytes == 0 || labels[i].size_bytes > EVD_LIMIT_NAME_BYTES) return false;
-    options->labels = labels;
-    options->label_count = count;
-    return true;
-}
-
-static struct evd_edge_reply *take_options(struct evd_edge_request *request) {
-    static const char delimiters[] = {'\0', ',', ';', '\t'}; /* none, then as evd_parameter_values has them */
-    struct evd_options *options = &request->call.options;
-    int dry_run, skip_refused, delimiter, spreadsheet;
-    struct evd_edge_reply *refusal = take_choice(request, EVD_PARAMETER_DRY_RUN, &dry_run);
-    if (refusal == NULL) refusal = take_choice(request, EVD_PARAMETER_SKIP_REFUSED, &skip_refused);
-    if (refusal == NULL) refusal = take_choice(request, EVD_PARAMETER_DELIMITER, &delimiter);
-    if (refusal == NULL) refusal = take_choice(request, EVD_PARAMETER_SPREADSHEET, &spreadsheet);
-    if (refusal != NULL) return refusal;
-    if (!take_labels(request, options))
-        return refuse_parameter(
-            request, EVD_TEXT("label"),
-            EVD_TEXT("The parameter label must be the name of a column, and given at most 50 times."));
-    options->source = value_of(request, EVD_PARAMETER_SOURCE);
-    if (options->source.bytes != NULL &&
-        (options->source.size_bytes == 0 || options->source.size_bytes > EVD_LIMIT_NAME_BYTES))
-        return refuse_parameter(request, EVD_TEXT("source"),
-                                EVD_TEXT("The parameter source must be a name of at most 400 bytes."));
-    options->dry_run = dry_run == 1;
-    options->skip_refused = skip_refused == 1;
-    assert(delimiter + 1 < (int)sizeof delimiters);
-    options->delimiter = delimiters[delimiter + 1];
-    options->spreadsheet_safe = spreadsheet == 0;
+        if (!parse_value(parameter, texts[i], &argument)) return refuse_value(request, parameter);
+    if (parameter->kind == EVD_PARAMETER_FLAG && argument.number == 0) return NULL;
+    if (parameter->store != NULL) parameter->store(&request->call, &argument);
+    *ret_argument = argument;
     return NULL;
 }
 
-_Static_assert(EVD_LIMIT_STUDY_LABELS == 50 && EVD_LIMIT_NAME_BYTES == 400, "the sentences say so");
+/* A misspelt parameter is refused: ignoring it would silently return a different list. */
+static struct evd_edge_reply *take_query(struct evd_edge_request *request) {
+    const struct evd_parameter *const *query = request->call.command->query;
+    size_t count = 0;
+    while (query != NULL && query[count] != NULL)
+        count++;
+    const char **names = EVD_NEW_ARRAY(&request->exchange->arena, const char *, count);
+    for (size_t i = 0; i < count; i++)
+        names[i] = query[i]->name;
+    struct evd_text unknown = evd_http_exchange_query_beyond(request->exchange, names, count);
+    if (unknown.bytes != NULL)
+        return refuse_parameter(request, unknown, EVD_TEXT("This resource does not take that query parameter."));
+    request->call.page.limit = EVD_LIMIT_PAGE_DEFAULT;
+    if (count == 0) return NULL;
+    struct evd_argument *arguments = EVD_NEW_ARRAY(&request->exchange->arena, struct evd_argument, count);
+    request->call.arguments = arguments;
+    struct evd_edge_reply *refusal = NULL;
+    for (size_t i = 0; i < count && refusal == NULL; i++)
+        refusal = take_argument(request, query[i], &arguments[i]);
+    return refusal;
+}
 
 struct evd_edge_reply *evd_edge_take(struct evd_edge_request *request) {
     struct evd_edge_reply *refusal = take_key(request);
     if (refusal == NULL) refusal = take_conditions(request);
-    if (refusal == NULL) refusal = refuse_names(request);
-    if (refusal == NULL) refusal = take_page(request);
-    if (refusal == NULL) refusal = take_options(request);
+    if (refusal == NULL) refusal = take_query(request);
     evd_edge_take_wait(request);
     return refusal;
 }

@@ -24,15 +24,9 @@ static const struct {
     struct evd_text name;
     size_t offset;
 } parameters[] = {
-    {EVD_TEXT_INIT("{project}"), offsetof(struct evd_ids, project)},
-    {EVD_TEXT_INIT("{study}"), offsetof(struct evd_ids, study)},
-    {EVD_TEXT_INIT("{form}"), offsetof(struct evd_ids, form)},
-    {EVD_TEXT_INIT("{stage}"), offsetof(struct evd_ids, stage)},
-    {EVD_TEXT_INIT("{version}"), offsetof(struct evd_ids, version)},
-    {EVD_TEXT_INIT("{investigator}"), offsetof(struct evd_ids, investigator)},
-    {EVD_TEXT_INIT("{session}"), offsetof(struct evd_ids, session)},
-    {EVD_TEXT_INIT("{copy}"), offsetof(struct evd_ids, copy)},
-    {EVD_TEXT_INIT("{operation}"), offsetof(struct evd_ids, operation)},
+#define PATH_ID(id) {EVD_TEXT_INIT("{" #id "}"), offsetof(struct evd_ids, id)},
+    EVD_PATH_IDS(PATH_ID)
+#undef PATH_ID
 };
 
 enum { PARAMETERS = sizeof parameters / sizeof *parameters };

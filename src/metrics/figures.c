@@ -78,9 +78,7 @@ struct evd_figures {
 };
 
 static bool has_outcome(const struct evd_figures *figures, size_t command, enum evd_outcome_code code) {
-    if (command == figures->count || code == EVD_OK) return true;
-    const struct evd_command *which = figures->commands[command];
-    return ((which->outcomes | evd_command_common_outcomes(which)) & EVD_OUTCOME_BIT(code)) != 0;
+    return command == figures->count || evd_command_may_return(figures->commands[command], code);
 }
 
 /* The callback is only asked while the families are declared, by the thread that declares them. */

@@ -18,7 +18,7 @@
 
 enum kind { COUNTER, HISTOGRAM, GAUGE, COUNTED };
 
-enum { LAST_BUCKET = EVD_METRICS_BUCKETS, HISTOGRAM_LINES = EVD_METRICS_BUCKETS + 3, NUMBER_BYTES = 32 };
+enum { LAST_BUCKET = EVD_METRICS_BUCKETS, NUMBER_BYTES = 32 };
 
 static const struct {
     int64_t most_us;
@@ -60,7 +60,7 @@ struct evd_histogram {
 struct evd_metrics {
     struct evd_arena arena;
     bool is_sealed;
-    size_t series, family_count;
+    size_t family_count;
     struct family *families[EVD_METRICS_FAMILIES];
     atomic_uint_least64_t misplaced;
 };
@@ -130,11 +130,8 @@ static void declare(struct evd_metrics *metrics, struct family *family, const st
     size_t rows = rows_of(&is->labels[0]), columns = rows_of(&is->labels[1]);
     assert(rows <= 1000 && columns <= 1000);
     bool *possible = EVD_NEW_ARRAY(&metrics->arena, bool, rows *columns);
-    for (size_t cell = 0; cell < rows * columns; cell++) {
+    for (size_t cell = 0; cell < rows * columns; cell++)
         possible[cell] = is->is_possible == NULL || is->is_possible(cell / columns, cell % columns);
-        if (possible[cell]) metrics->series += kind == HISTOGRAM ? HISTOGRAM_LINES : 1;
-    }
-    assert(metrics->series <= EVD_METRICS_SERIES);
     *family = (struct family){.is = *is,
                               .kind = kind,
                               .columns = columns,

@@ -63,16 +63,18 @@ static const struct evd_type *type_of(const struct evd_write *write) {
 
 struct checking {
     struct evd_call *call;
+    const struct sought *written; /* sorted keys of all writes */
     const struct evd_write *write;
     const void *before; /* decoded; NULL for an insert */
 };
 
-static bool is_written(const struct evd_call *call, evd_collection in, evd_uuid id) {
-    for (size_t i = 0; i < call->writes->count; i++) {
-        const struct evd_key *key = &call->writes->items[i].key;
-        if (key->in == in && evd_uuid_equal(key->id, id)) return true;
-    }
-    return false;
+static int compare_keys(const void *left, const void *right) {
+    const struct sought *a = left, *b = right;
+    return a->in != b->in ? (int)a->in - (int)b->in : memcmp(&a->id, &b->id, sizeof a->id);
+}
+
+static bool is_written(const struct evd_call *call, const struct sought *written, struct sought key) {
+    return bsearch(&key, written, call->writes->count, sizeof key, compare_keys) != NULL;
 }
 
 static bool is_immutable(evd_collection in) {
@@ -98,7 +100,7 @@ static bool is_vouched_for(const struct evd_call *call, const struct sought *sou
 static bool check_reference(const void *self, evd_collection in, evd_uuid id) {
     const struct checking *checking = self;
     struct sought sought = {.in = in, .id = id};
-    if (evd_reader_has(checking->call, in, id) || is_written(checking->call, in, id)) return true;
+    if (evd_reader_has(checking->call, in, id) || is_written(checking->call, checking->written, sought)) return true;
     if (checking->before != NULL &&
         !walk_references(type_of(checking->write), checking->before, is_not_sought, &sought))
         return true;
@@ -145,32 +147,33 @@ static void check_scope(const struct evd_call *call, const struct evd_write *wri
         violated(call, "a command on exposures writes something else", type_of(write)->name);
 }
 
-static void check_write(struct evd_call *call, const struct evd_write *write) {
-    struct checking checking = {.call = call, .write = write};
+static void check_write(struct evd_call *call, const struct sought *written, const struct evd_write *write) {
+    struct checking checking = {.call = call, .written = written, .write = write};
     check_scope(call, write);
     if (write->kind == EVD_DELETE) return;
     if (write->kind == EVD_REPLACE) checking.before = decode(call, type_of(write), write->before);
     (void)walk_references(type_of(write), decode(call, type_of(write), write->after), check_reference, &checking);
 }
 
-static void check_distinct(const struct evd_call *call, size_t at) {
-    const struct evd_key *key = &call->writes->items[at].key;
-    for (size_t other = 0; other < at; other++) {
-        const struct evd_key *earlier = &call->writes->items[other].key;
-        if (earlier->in == key->in && evd_uuid_equal(earlier->id, key->id))
-            violated(call, "a record is written twice", type_of(&call->writes->items[at])->name);
-    }
+static const struct sought *sort_distinct_keys(struct evd_call *call) {
+    size_t count = call->writes->count;
+    struct sought *keys = EVD_NEW_ARRAY(evd_call_arena(call), struct sought, count + 1);
+    for (size_t i = 0; i < count; i++)
+        keys[i] = (struct sought){call->writes->items[i].key.in, call->writes->items[i].key.id};
+    qsort(keys, count, sizeof *keys, compare_keys);
+    for (size_t i = 1; i < count; i++)
+        if (compare_keys(&keys[i - 1], &keys[i]) == 0)
+            violated(call, "a record is written twice", evd_type_of_collection(keys[i].in)->name);
+    return keys;
 }
 
 void evd_conformance_check(struct evd_call *call) {
-    enum { QUADRATIC_UP_TO = 2000 };
-    if (call->writes->count > QUADRATIC_UP_TO) return;
-    for (size_t i = 0; i < call->writes->count; i++) {
-        check_distinct(call, i);
-        check_write(call, &call->writes->items[i]);
-    }
+    const struct sought *written = sort_distinct_keys(call);
+    for (size_t i = 0; i < call->writes->count; i++)
+        check_write(call, written, &call->writes->items[i]);
     if (call->outcome.code != EVD_OK) return; /* what a refusal keeps */
     for (size_t lane = 0; lane < call->lane_count; lane++)
-        if (call->command->scope == EVD_WRITES_STUDY && !is_written(call, EVD_IN_STUDY, call->lane_studies[lane]))
+        if (call->command->scope == EVD_WRITES_STUDY &&
+            !is_written(call, written, (struct sought){EVD_IN_STUDY, call->lane_studies[lane]}))
             violated(call, "a command on a study does not write its Study", "study");
 }

@@ -18,10 +18,9 @@ static struct evd_outcome malformed(struct evd_call *call, const struct evd_json
     return (struct evd_outcome){.code = EVD_MALFORMED, .detail = fault->message, .members = evd_buffer_text(members)};
 }
 
-static const char *const id_names[] = {"project",      "study",   "form", "stage",    "version",
-                                       "investigator", "session", "copy", "operation"};
+#define ID_NAME(id) #id,
+static const char *const id_names[] = {EVD_PATH_IDS(ID_NAME)};
 enum { IDS = sizeof id_names / sizeof *id_names, DIGEST_PARTS = 2 + 2 * IDS + 2 };
-_Static_assert(sizeof(struct evd_ids) == IDS * sizeof(evd_uuid), "each id of a path has its name in the digest");
 
 /* Each id that is there, by its name: ids that later versions add change no digest. */
 static size_t add_ids(const struct evd_ids *ids, struct evd_text *parts, size_t count) {
@@ -34,13 +33,14 @@ static size_t add_ids(const struct evd_ids *ids, struct evd_text *parts, size_t 
     return count;
 }
 
-/* What the query of a file's command says, in one spelling. */
+/* The query in a canonical form. Empty for a JSON command without options, as stored digests require. */
 static struct evd_text options_of(struct evd_call *call) {
     const struct evd_options *options = &call->options;
     struct evd_buffer *out = EVD_NEW(&call->attempt_arena, struct evd_buffer);
     evd_buffer_init(out, &call->attempt_arena, 128);
-    evd_buffer_print(out, "media=%d dryRun=%d skipRefused=%d delimiter=%d", (int)call->media, options->dry_run,
-                     options->skip_refused, options->delimiter);
+    if (call->command->references || options->dry_run || options->skip_refused || options->delimiter != 0)
+        evd_buffer_print(out, "media=%d dryRun=%d skipRefused=%d delimiter=%d", (int)call->media, options->dry_run,
+                         options->skip_refused, options->delimiter);
     for (size_t i = 0; i < options->label_count; i++) {
         evd_buffer_print(out, " label=%zu:", options->labels[i].size_bytes);
         evd_buffer_add_text(out, options->labels[i]);
@@ -48,6 +48,13 @@ static struct evd_text options_of(struct evd_call *call) {
     if (options->source.bytes != NULL) {
         evd_buffer_print(out, " source=%zu:", options->source.size_bytes);
         evd_buffer_add_text(out, options->source);
+    }
+    for (size_t i = 0; call->arguments != NULL && call->command->query[i] != NULL; i++) {
+        const struct evd_parameter *parameter = call->command->query[i];
+        for (size_t at = 0; parameter->store == NULL && at < call->arguments[i].count; at++) {
+            evd_buffer_print(out, " %s=%zu:", parameter->name, call->arguments[i].texts[at].size_bytes);
+            evd_buffer_add_text(out, call->arguments[i].texts[at]);
+        }
     }
     return evd_buffer_text(out);
 }
@@ -60,11 +67,10 @@ static struct evd_sha256 digest_of(struct evd_call *call) {
     if (type != NULL) request = evd_bson_encode(type, call->request, &call->attempt_arena);
     struct evd_text parts[DIGEST_PARTS] = {evd_text_from(call->command->name), evd_uuid_part(&call->caller)};
     size_t count = add_ids(&call->ids, parts, 2);
-    parts[count] = (struct evd_text){(const char *)request.bson, request.size_bytes};
-    if (call->command->references) {
-        parts[count++] = options_of(call);
-        parts[count] = call->body;
-    }
+    struct evd_text options = options_of(call);
+    if (options.size_bytes > 0) parts[count++] = options;
+    parts[count] =
+        call->command->references ? call->body : (struct evd_text){(const char *)request.bson, request.size_bytes};
     return evd_sha256_of_parts(parts, count + 1);
 }
 

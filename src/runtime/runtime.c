@@ -29,46 +29,19 @@ size_t evd_lane_of_study(const struct evd_call *call, evd_uuid ret_studies[EVD_C
     return 1;
 }
 
-const char *evd_parameter_name(enum evd_parameter parameter) {
-    static const char *const names[EVD_PARAMETER_COUNT] = {[EVD_PARAMETER_LIMIT] = "limit",
-                                                           [EVD_PARAMETER_CURSOR] = "cursor",
-                                                           [EVD_PARAMETER_STAGE] = "stage",
-                                                           [EVD_PARAMETER_STATE] = "state",
-                                                           [EVD_PARAMETER_DRY_RUN] = "dryRun",
-                                                           [EVD_PARAMETER_SKIP_REFUSED] = "skipRefused",
-                                                           [EVD_PARAMETER_DELIMITER] = "delimiter",
-                                                           [EVD_PARAMETER_LABEL] = "label",
-                                                           [EVD_PARAMETER_SPREADSHEET] = "spreadsheet",
-                                                           [EVD_PARAMETER_RESULT] = "result",
-                                                           [EVD_PARAMETER_SOURCE] = "source"};
-    return names[parameter];
-}
-
-const char *const *evd_parameter_values(enum evd_parameter parameter) {
-    static const char *const flag[] = {"false", "true", NULL}, *const delimiter[] = {"comma", "semicolon", "tab", NULL},
-                             *const spreadsheet[] = {"safe", NULL};
-    static const char *const *const values[EVD_PARAMETER_COUNT] = {[EVD_PARAMETER_DRY_RUN] = flag,
-                                                                   [EVD_PARAMETER_SKIP_REFUSED] = flag,
-                                                                   [EVD_PARAMETER_DELIMITER] = delimiter,
-                                                                   [EVD_PARAMETER_SPREADSHEET] = spreadsheet};
-    return values[parameter];
-}
-
 bool evd_command_is_ledgered(const struct evd_command *command) {
     return command->commit == EVD_COMMIT_TXN || command->commit == EVD_COMMIT_OPERATION;
 }
 
-uint64_t evd_command_common_outcomes(const struct evd_command *command) {
-    uint64_t any = EVD_OUTCOME_BIT(EVD_MALFORMED) | EVD_OUTCOME_BIT(EVD_NOT_FOUND) | EVD_OUTCOME_BIT(EVD_REFUSED) |
-                   EVD_OUTCOME_BIT(EVD_STORE_IS_UNAVAILABLE) | EVD_OUTCOME_BIT(EVD_STORE_IS_CORRUPT) |
-                   EVD_OUTCOME_BIT(EVD_OUT_OF_MEMORY) | EVD_OUTCOME_BIT(EVD_RETRYABLE_CONFLICT);
-    if (command->commit == EVD_COMMIT_READ) return any;
-    any |= EVD_OUTCOME_BIT(EVD_OUTCOME_UNKNOWN) | EVD_OUTCOME_BIT(EVD_STORE_IS_FULL) | EVD_OUTCOME_BIT(EVD_CLOCK_DRIFT);
-    if (evd_command_is_ledgered(command)) any |= EVD_OUTCOME_BIT(EVD_COMMAND_DIGEST_MISMATCH);
-    if (command->conditional)
-        any |= EVD_OUTCOME_BIT(EVD_PRECONDITION_FAILED) | EVD_OUTCOME_BIT(EVD_PRECONDITION_REQUIRED);
-    if (command->lanes != NULL) any |= EVD_OUTCOME_BIT(EVD_LOCKED) | EVD_OUTCOME_BIT(EVD_BUSY);
-    return any;
+bool evd_command_may_return(const struct evd_command *command, enum evd_outcome_code code) {
+    const enum evd_outcome_code *any = EVD_OUTCOMES(EVD_MALFORMED, EVD_NOT_FOUND, EVD_REFUSED, EVD_STORE_IS_UNAVAILABLE,
+                                                    EVD_STORE_IS_CORRUPT, EVD_OUT_OF_MEMORY, EVD_RETRYABLE_CONFLICT);
+    if (code == EVD_OK || evd_outcomes_contain(any, code) || evd_outcomes_contain(command->outcomes, code)) return true;
+    if (command->commit == EVD_COMMIT_READ) return false;
+    if (code == EVD_COMMAND_DIGEST_MISMATCH) return evd_command_is_ledgered(command);
+    if (code == EVD_PRECONDITION_FAILED || code == EVD_PRECONDITION_REQUIRED) return command->conditional;
+    if (code == EVD_LOCKED || code == EVD_BUSY) return command->lanes != NULL;
+    return code == EVD_OUTCOME_UNKNOWN || code == EVD_STORE_IS_FULL || code == EVD_CLOCK_DRIFT;
 }
 
 void evd_call_receipt(struct evd_call *call, const struct evd_type *type, const void *view) {

@@ -161,9 +161,9 @@ static void check_code(struct sim *sim, const struct sim_intent *intent, const s
         sim_fail(sim, "%s took effect and was refused with %s", intent->command->name, name);
     if (code == EVD_COMMAND_DIGEST_MISMATCH && (intent->landed > 0 || intent->root->effects == 0))
         sim_fail(sim, "%s was told of another request under its command id", intent->command->name);
-    uint64_t may = intent->command->outcomes | evd_command_common_outcomes(intent->command) | EVD_OUTCOME_BIT(EVD_OK);
     bool broken = code == EVD_STORE_IS_CORRUPT || code == EVD_MALFORMED || code == EVD_OUT_OF_MEMORY;
-    if (broken || (may & EVD_OUTCOME_BIT(code)) == 0) sim_fail(sim, "%s answered %s", intent->command->name, name);
+    if (broken || !evd_command_may_return(intent->command, code))
+        sim_fail(sim, "%s answered %s", intent->command->name, name);
 }
 
 void sim_oracle_answered(struct sim *sim, struct sim_intent *intent, const struct sim_answer *answer,

@@ -195,6 +195,12 @@ static void operation_derive(struct evd_call *call) {
     call->progress = settled ? EVD_PROGRESS_SETTLED : EVD_PROGRESS_UNDER_WAY;
 }
 
+static const enum evd_outcome_code all_outcomes[] = {
+#define EVD_OUTCOME(enumerator, ...) enumerator,
+#include "evidenced/domain/outcome.def"
+#undef EVD_OUTCOME
+    EVD_OK};
+
 static const struct evd_command echo = {.name = "Echo",
                                         .method = EVD_COMMAND_POST,
                                         .path = "/v1/projects",
@@ -202,7 +208,7 @@ static const struct evd_command echo = {.name = "Echo",
                                         .makes_project = true,
                                         .body_limit_bytes = EDGE_BODY_LIMIT,
                                         .request = &evd_type_create_project_request,
-                                        .outcomes = UINT64_MAX,
+                                        .outcomes = all_outcomes,
                                         .parse = echo_parse,
                                         .refuse = echo_refuse,
                                         .derive = echo_derive};
@@ -241,7 +247,7 @@ static const struct evd_command put = {.name = "Put",
                                        .conditional = true,
                                        .body_limit_bytes = EDGE_BODY_LIMIT,
                                        .request = &evd_type_create_project_request,
-                                       .outcomes = UINT64_MAX,
+                                       .outcomes = all_outcomes,
                                        .refuse = echo_refuse,
                                        .derive = conditional_derive};
 static const struct evd_command patch = {.name = "Patch",
@@ -273,24 +279,24 @@ static const struct evd_command drop = {.name = "Drop",
 static const struct evd_command script = {.name = "Script",
                                           .method = EVD_COMMAND_GET,
                                           .path = "/v1/projects/{project}/script.csv",
-                                          .query = EVD_PARAMETER_BIT(EVD_PARAMETER_STATE),
+                                          .query = EVD_QUERY(&evd_parameter_state),
                                           .commit = EVD_COMMIT_READ,
                                           .makes_project = true,
                                           .streamed = true,
                                           .content_type = "text/csv; charset=utf-8",
-                                          .outcomes = EVD_OUTCOME_BIT(EVD_LOCKED),
+                                          .outcomes = EVD_OUTCOMES(EVD_LOCKED),
                                           .refuse = script_refuse,
                                           .derive = script_derive};
 
 static const struct evd_command import = {.name = "Import",
                                           .method = EVD_COMMAND_POST,
                                           .path = "/v1/projects/{project}/imports",
-                                          .query = EVD_QUERY_IMPORT | EVD_PARAMETER_BIT(EVD_PARAMETER_SPREADSHEET),
+                                          .query = EVD_QUERY(EVD_FILE_PARAMETERS, &evd_parameter_spreadsheet),
                                           .commit = EVD_COMMIT_OPERATION,
                                           .makes_project = true,
                                           .references = true,
                                           .body_limit_bytes = EDGE_FILE_LIMIT,
-                                          .outcomes = UINT64_MAX,
+                                          .outcomes = all_outcomes,
                                           .derive = import_derive};
 
 static const struct evd_command operation = {.name = "Operation",

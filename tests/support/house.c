@@ -236,9 +236,8 @@ static struct reply reply_of(const struct evd_call *call) {
                           .replayed = call->replayed,
                           .charged = call->attempts_charged,
                           .free = call->attempts_free};
-    uint64_t bit = EVD_OUTCOME_BIT(call->outcome.code);
-    ck_assert_msg(reply.code == EVD_OK || (evd_command_outcomes(call->command) & bit) != 0, "%s may not answer %s",
-                  call->command->name, evd_outcome_entry_of(reply.code)->name);
+    ck_assert_msg(evd_command_may_return(call->command, reply.code), "%s may not answer %s", call->command->name,
+                  evd_outcome_entry_of(reply.code)->name);
     if (reply.code != EVD_OK) {
         reply.body = members_of(&call->outcome);
         return reply;
@@ -311,9 +310,8 @@ bool asked_piece(struct asked *asked, struct streamed *streamed) {
     asked_await(asked);
     streamed->code = call->outcome.code;
     streamed->reason = call->outcome.reason;
-    uint64_t bit = EVD_OUTCOME_BIT(streamed->code);
-    ck_assert_msg(streamed->code == EVD_OK || (evd_command_outcomes(call->command) & bit) != 0, "%s may not answer %s",
-                  call->command->name, evd_outcome_entry_of(streamed->code)->name);
+    ck_assert_msg(evd_command_may_return(call->command, streamed->code), "%s may not answer %s", call->command->name,
+                  evd_outcome_entry_of(streamed->code)->name);
     add_piece(streamed, streamed->code == EVD_OK ? call->receipt : none);
     return streamed->code == EVD_OK && call->stream.more;
 }

@@ -13,7 +13,4 @@
 /** All of them, in the table's order; *ret_count of them. Never freed. */
 const struct evd_command *const *evd_command_table(size_t *ret_count);
 
-/** All outcomes the command may give, the common ones included. */
-uint64_t evd_command_outcomes(const struct evd_command *command);
-
 #endif

@@ -20,8 +20,14 @@ enum evd_outcome_code {
     EVD_OUTCOME_COUNT
 };
 
-_Static_assert(EVD_OUTCOME_COUNT <= 64, "a command's outcomes are a set of 64 bits");
-#define EVD_OUTCOME_BIT(code) (UINT64_C(1) << (code))
+/* A set of outcomes: a list that ends with EVD_OK. NULL is the empty set. */
+#define EVD_OUTCOMES(...) ((const enum evd_outcome_code[]){__VA_ARGS__, EVD_OK})
+
+static inline bool evd_outcomes_contain(const enum evd_outcome_code *set, enum evd_outcome_code code) {
+    for (; set != NULL && *set != EVD_OK; set++)
+        if (*set == code) return true;
+    return false;
+}
 
 /* Why something is Refused. */
 enum evd_reason {

@@ -2,9 +2,9 @@
  * Figures: what the daemon counts and shows at /metrics.
  *
  * Requests per command and outcome, their duration and the retries per command; the runtime's queue, lanes and
- * attempts, the store, the server, the log, operations. At most EVD_METRICS_SERIES series, checked when they are
- * declared. What no command was found for, or the edge refused with an outcome the command does not have, counts as
- * command `edge`.
+ * attempts, the store, the server, the log, operations. The number of series follows from the
+ * command table. What no command was found for, or the edge refused with an outcome the command does not have, counts
+ * as command `edge`.
  */
 #ifndef EVIDENCED_METRICS_FIGURES_H
 #define EVIDENCED_METRICS_FIGURES_H
@@ -37,7 +37,7 @@ struct evd_figures_sources {
 
 #define EVD_FIGURES_EDGE SIZE_MAX /* the command's number when there is none */
 
-/** commands: borrowed for the figures' life. NULL without memory; too many series abort. */
+/** commands: borrowed for the figures' life. NULL without memory. */
 struct evd_figures *evd_figures_new(const struct evd_command *const *commands, size_t count);
 
 /** NULL is fine. */

@@ -16,8 +16,7 @@
 #include <stdint.h>
 
 #define EVD_METRICS_CONTENT_TYPE "text/plain; version=0.0.4; charset=utf-8"
-#define EVD_METRICS_SERIES       2000 /* a histogram's labels count once for each bucket, its sum and its count */
-#define EVD_METRICS_FAMILIES     64
+#define EVD_METRICS_FAMILIES     128
 #define EVD_METRICS_BUCKETS      14 /* 1 ms to 30 s, and +Inf */
 
 struct evd_buffer;
@@ -51,7 +50,7 @@ struct evd_metrics *evd_metrics_new(void) __attribute__((warn_unused_result));
 /** The handles go with it. NULL is fine. */
 void evd_metrics_free(struct evd_metrics *metrics);
 
-/** Declare a counter. The handle lives as long as the registry. A wrong or used name, or more series than fit, is a
+/** Declare a counter. The handle lives as long as the registry. A wrong or used name is a
  * programmer error and aborts: it shows at every start. */
 struct evd_counter *evd_metrics_counter(struct evd_metrics *metrics, const struct evd_metric_family *family);
 

@@ -17,9 +17,16 @@ struct evd_runtime;
 struct evd_reads;
 struct evd_writes;
 
-/* The ids a path may name. */
+/* The ids a path may name, as `{project}`. Append new ones: the order is part of the idempotency digest. */
+/* clang-format off */
+#define EVD_PATH_IDS(X) \
+    X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change)
+/* clang-format on */
+
 struct evd_ids {
-    evd_uuid project, study, form, stage, version, investigator, session, copy, operation;
+#define EVD_PATH_ID(name) evd_uuid name;
+    EVD_PATH_IDS(EVD_PATH_ID)
+#undef EVD_PATH_ID
 };
 
 /* Where the caller of a list is: decoded from the query by the edge. */
@@ -72,6 +79,7 @@ struct evd_call {
     enum evd_media media; /* of the body */
     struct evd_page page;
     struct evd_options options;
+    const struct evd_argument *arguments; /* one per entry of command->query; NULL: none given */
     struct evd_conditions conditions;
     int64_t deadline_ms; /* monotonic */
     void (*done)(struct evd_call *call);

@@ -18,6 +18,7 @@
 #include "evidenced/domain/authority.h"
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
+#include "evidenced/runtime/parameter.h"
 
 struct evd_call;
 
@@ -30,30 +31,6 @@ enum evd_commit {
                              again */
     EVD_COMMIT_READ       /* a view: one snapshot, no writes, no command id */
 };
-
-/* Query parameters: a command takes a set of them; any other is a 400 that names it. */
-enum evd_parameter {
-    EVD_PARAMETER_LIMIT,
-    EVD_PARAMETER_CURSOR,
-    EVD_PARAMETER_STAGE,
-    EVD_PARAMETER_STATE,
-    EVD_PARAMETER_DRY_RUN,
-    EVD_PARAMETER_SKIP_REFUSED,
-    EVD_PARAMETER_DELIMITER,
-    EVD_PARAMETER_LABEL, /* may be repeated */
-    EVD_PARAMETER_SPREADSHEET,
-    EVD_PARAMETER_RESULT,
-    EVD_PARAMETER_SOURCE,
-    EVD_PARAMETER_COUNT
-};
-#define EVD_PARAMETER_BIT(parameter) (1U << (parameter))
-#define EVD_QUERY_PAGE               (EVD_PARAMETER_BIT(EVD_PARAMETER_LIMIT) | EVD_PARAMETER_BIT(EVD_PARAMETER_CURSOR))
-#define EVD_QUERY_STUDIES                                                                                              \
-    (EVD_QUERY_PAGE | EVD_PARAMETER_BIT(EVD_PARAMETER_STAGE) | EVD_PARAMETER_BIT(EVD_PARAMETER_STATE))
-#define EVD_QUERY_IMPORT                                                                                               \
-    (EVD_PARAMETER_BIT(EVD_PARAMETER_DRY_RUN) | EVD_PARAMETER_BIT(EVD_PARAMETER_SKIP_REFUSED) |                        \
-     EVD_PARAMETER_BIT(EVD_PARAMETER_DELIMITER) | EVD_PARAMETER_BIT(EVD_PARAMETER_LABEL) |                             \
-     EVD_PARAMETER_BIT(EVD_PARAMETER_SOURCE))
 
 /* What a body is, where a command takes one. */
 enum evd_media {
@@ -83,23 +60,23 @@ struct evd_command {
     enum evd_capability needs; /* of the caller in the project */
     enum evd_commit commit;
     enum evd_write_scope scope;
-    uint32_t query;           /* EVD_PARAMETER_BITs */
-    bool references;          /* the body is a file of references (EVD_MEDIA_CSV, …) and not JSON */
-    bool conditional;         /* takes If-Match or If-None-Match: its answer's ETag is call->etag */
-    bool streamed;            /* a view answered in pieces: see struct evd_stream */
-    const char *content_type; /* of the answer; NULL: application/json */
-    bool immutable;           /* a view whose answer never changes */
-    bool operator_may;        /* the control socket's operator may, in any project; anything else needs a membership */
-    bool makes_project;       /* its project is H(caller, command id); no membership yet */
+    const struct evd_parameter *const *query; /* EVD_QUERY(…); NULL: none */
+    bool references;                          /* the body is a file of references (EVD_MEDIA_CSV, …) and not JSON */
+    bool conditional;                         /* takes If-Match or If-None-Match: its answer's ETag is call->etag */
+    bool streamed;                            /* a view answered in pieces: see struct evd_stream */
+    const char *content_type;                 /* of the answer; NULL: application/json */
+    bool immutable;                           /* a view whose answer never changes */
+    bool operator_may;  /* the control socket's operator may, in any project; anything else needs a membership */
+    bool makes_project; /* its project is H(caller, command id); no membership yet */
     bool
         outside; /* a view of records outside projects: for everybody, so what it shows is the caller's own by itself */
     bool awaits_earlier_attempts; /* its answer holds for every later answer of the project; see takes_nothing_away */
     bool of_service;              /* run by the service on nobody's behalf: no membership is read. Internal ones only */
     uint32_t body_limit_bytes;    /* 0: none is taken */
     size_t arena_bytes;           /* what an attempt may hold; 0: EVD_LIMIT_CALL_ARENA_BYTES */
-    const struct evd_type *request; /* of the body; NULL: none */
-    const struct evd_type *answer;  /* of the receipt or view */
-    uint64_t outcomes;              /* its own, beside those every call may have */
+    const struct evd_type *request;        /* of the body; NULL: none */
+    const struct evd_type *answer;         /* of the receipt or view */
+    const enum evd_outcome_code *outcomes; /* EVD_OUTCOMES(…): its own, beside those every call may have */
     struct evd_outcome (*parse)(struct evd_call *call);
     size_t (*lanes)(const struct evd_call *call, evd_uuid ret_studies[EVD_COMMAND_LANES]);
     void (*read)(struct evd_call *call);
@@ -108,19 +85,13 @@ struct evd_command {
     void (*keep)(struct evd_call *call); /* NULL: nothing is kept */
 };
 
-/** `limit`, `dryRun`, … */
-const char *evd_parameter_name(enum evd_parameter parameter);
-
-/** What its values may be, where they are a closed set: NULL-terminated, in a fixed order. NULL: any text. */
-const char *const *evd_parameter_values(enum evd_parameter parameter);
-
 /** The lane of a command on the study its path names. */
 size_t evd_lane_of_study(const struct evd_call *call, evd_uuid ret_studies[EVD_COMMAND_LANES]);
 
 /** Does it carry a command id and leave its receipt in the ledger? */
 bool evd_command_is_ledgered(const struct evd_command *command);
 
-/** Outcomes that any call of this kind may have, whatever the command. */
-uint64_t evd_command_common_outcomes(const struct evd_command *command);
+/** Is `code` one of the command's own outcomes, or one that any call of its kind may have? True for EVD_OK. */
+bool evd_command_may_return(const struct evd_command *command, enum evd_outcome_code code);
 
 #endif

@@ -254,9 +254,9 @@ static struct evd_outcome autosave_refuse(struct evd_call *call) {
 static void autosave_keep(struct evd_call *call) {
     const struct autosave *state = call->state;
     if (EVD_CANARY(REFUSED_AUTOSAVE_NOT_KEPT)) return;
-    uint64_t kept = EVD_OUTCOME_BIT(EVD_DRAFT_LEASE_HELD) | EVD_OUTCOME_BIT(EVD_STALE_AUTOSAVE) |
-                    EVD_OUTCOME_BIT(EVD_STALE_BASE) | EVD_OUTCOME_BIT(EVD_PRECONDITION_FAILED);
-    if ((kept & EVD_OUTCOME_BIT(call->outcome.code)) != 0) evd_draft_keeping_write(call, &state->keeping);
+    const enum evd_outcome_code *kept =
+        EVD_OUTCOMES(EVD_DRAFT_LEASE_HELD, EVD_STALE_AUTOSAVE, EVD_STALE_BASE, EVD_PRECONDITION_FAILED);
+    if (evd_outcomes_contain(kept, call->outcome.code)) evd_draft_keeping_write(call, &state->keeping);
 }
 
 /* Derive. */
@@ -307,9 +307,8 @@ static void autosave_derive(struct evd_call *call) {
         .commit = EVD_COMMIT_SWAP, .scope = EVD_WRITES_DRAFTS, .conditional = true,                                    \
         .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = (request_type),                                   \
         .answer = &evd_type_autosave_receipt,                                                                          \
-        .outcomes = EVD_OUTCOME_BIT(EVD_DRAFT_LEASE_HELD) | EVD_OUTCOME_BIT(EVD_STALE_AUTOSAVE) |                      \
-                    EVD_OUTCOME_BIT(EVD_STALE_BASE) | EVD_OUTCOME_BIT(EVD_SIZE_LIMIT_EXCEEDED) |                       \
-                    EVD_OUTCOME_BIT(EVD_VALIDATION_FAILED),                                                            \
+        .outcomes = EVD_OUTCOMES(EVD_DRAFT_LEASE_HELD, EVD_STALE_AUTOSAVE, EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED,    \
+                                 EVD_VALIDATION_FAILED),                                                               \
         .parse = autosave_parse, .read = autosave_read, .refuse = autosave_refuse, .derive = autosave_derive,          \
         .keep = autosave_keep,                                                                                         \
     }

@@ -65,7 +65,7 @@ const struct evd_command evd_command_discard_draft = {
     EVD_DRAFT_COMMAND("DiscardDraft", EVD_COMMAND_DELETE, EVD_DRAFT_PATH),
     .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
     .request = &evd_type_held_draft_request,
-    .outcomes = EVD_OUTCOME_BIT(EVD_DRAFT_LEASE_HELD) | EVD_OUTCOME_BIT(EVD_STALE_BASE),
+    .outcomes = EVD_OUTCOMES(EVD_DRAFT_LEASE_HELD, EVD_STALE_BASE),
     .read = discard_read,
     .refuse = discard_refuse,
     .derive = discard_derive,
@@ -127,8 +127,7 @@ const struct evd_command evd_command_adopt_draft_copy = {
     EVD_DRAFT_COMMAND("AdoptDraftCopy", EVD_COMMAND_POST, EVD_DRAFT_PATH "/conflicts/{copy}/adopt"),
     .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
     .request = &evd_type_held_draft_request,
-    .outcomes = EVD_OUTCOME_BIT(EVD_DRAFT_LEASE_HELD) | EVD_OUTCOME_BIT(EVD_STALE_BASE) |
-                EVD_OUTCOME_BIT(EVD_SIZE_LIMIT_EXCEEDED),
+    .outcomes = EVD_OUTCOMES(EVD_DRAFT_LEASE_HELD, EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED),
     .read = adopt_read,
     .refuse = adopt_refuse,
     .derive = adopt_derive,

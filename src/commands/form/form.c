@@ -47,7 +47,7 @@ const struct evd_command evd_command_create_form = {
     .body_limit_bytes = EVD_LIMIT_STUDY_BATCH_BODY_BYTES, /* 5,000 questions with their texts */
     .request = &evd_type_create_form_request,
     .answer = &evd_type_record_receipt,
-    .outcomes = EVD_OUTCOME_BIT(EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
     .refuse = create_refuse,
     .derive = create_derive,
 };
@@ -119,7 +119,7 @@ const struct evd_command evd_command_publish_form = {
     .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
     .request = &evd_type_publish_form_request,
     .answer = &evd_type_publication_receipt,
-    .outcomes = EVD_OUTCOME_BIT(EVD_STALE_BASE) | EVD_OUTCOME_BIT(EVD_FENCED) | EVD_OUTCOME_BIT(EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_VALIDATION_FAILED),
     .read = publish_read,
     .refuse = publish_refuse,
     .derive = publish_derive,

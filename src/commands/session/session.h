@@ -111,9 +111,7 @@ void evd_session_write(struct evd_call *call, const struct evd_session_reads *re
     .request = &evd_type_##request_type, .answer = &evd_type_session_receipt, .lanes = evd_lane_of_study
 
 #define EVD_SESSION_OUTCOMES                                                                                           \
-    (EVD_OUTCOME_BIT(EVD_STALE_BASE) | EVD_OUTCOME_BIT(EVD_FENCED) | EVD_OUTCOME_BIT(EVD_STAGE_COMPLETED) |            \
-     EVD_OUTCOME_BIT(EVD_SIZE_LIMIT_EXCEEDED) | EVD_OUTCOME_BIT(EVD_VALIDATION_FAILED) |                               \
-     EVD_OUTCOME_BIT(EVD_FORM_VERSION_NOT_RENDERABLE) | EVD_OUTCOME_BIT(EVD_ENOUGH_REVIEWERS) |                        \
-     EVD_OUTCOME_BIT(EVD_AT_CAPACITY) | EVD_OUTCOME_BIT(EVD_DRAFT_LEASE_HELD))
+    (EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED,     \
+                  EVD_FORM_VERSION_NOT_RENDERABLE, EVD_ENOUGH_REVIEWERS, EVD_AT_CAPACITY, EVD_DRAFT_LEASE_HELD))
 
 #endif

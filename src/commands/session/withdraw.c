@@ -66,9 +66,8 @@ static void withdraw_derive(struct evd_call *call) {
 }
 
 #define WITHDRAWAL                                                                                                     \
-    .outcomes = EVD_OUTCOME_BIT(EVD_STALE_BASE) | EVD_OUTCOME_BIT(EVD_FENCED) | EVD_OUTCOME_BIT(EVD_STAGE_COMPLETED) | \
-                EVD_OUTCOME_BIT(EVD_SIZE_LIMIT_EXCEEDED) | EVD_OUTCOME_BIT(EVD_VALIDATION_FAILED) |                    \
-                EVD_OUTCOME_BIT(EVD_DRAFT_LEASE_HELD),                                                                 \
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_SIZE_LIMIT_EXCEEDED,                 \
+                             EVD_VALIDATION_FAILED, EVD_DRAFT_LEASE_HELD),                                             \
     .read = withdraw_read, .refuse = withdraw_refuse, .derive = withdraw_derive
 
 const struct evd_command evd_command_withdraw = {

@@ -52,13 +52,13 @@ static void series_derive(struct evd_call *call) {
 
 #define EXPORT(export_name, file)                                                                                      \
     EVD_VIEW(export_name, "/v1/projects/{project}/forms/{form}/exports/" file, EVD_CAN_EXPORT),                        \
-        .streamed = true, .outcomes = EVD_OUTCOME_BIT(EVD_SIZE_LIMIT_EXCEEDED), .read = evd_export_read,               \
+        .streamed = true, .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED), .read = evd_export_read,                  \
         .refuse = evd_export_refuse
 
 const struct evd_command evd_command_export_answers_csv = {
     EXPORT("ExportAnswersCsv", "answers.csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_PARAMETER_BIT(EVD_PARAMETER_SPREADSHEET),
+    .query = EVD_QUERY(&evd_parameter_spreadsheet),
     .derive = csv_derive,
 };
 
@@ -72,7 +72,7 @@ const struct evd_command evd_command_export_answers_ndjson = {
 const struct evd_command evd_command_export_series_csv = {
     EXPORT("ExportSeriesCsv", "series.csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_PARAMETER_BIT(EVD_PARAMETER_SPREADSHEET),
+    .query = EVD_QUERY(&evd_parameter_spreadsheet),
     .derive = series_derive,
 };
 

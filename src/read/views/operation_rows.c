@@ -111,7 +111,7 @@ static void rows_derive(struct evd_call *call) {
 const struct evd_command evd_command_list_operation_rows = {
     EVD_VIEW("ListOperationRows", "/v1/projects/{project}/operations/{operation}/rows", EVD_CAN_ADMINISTER),
     .answer = &evd_type_operation_row_page,
-    .query = EVD_QUERY_PAGE | EVD_PARAMETER_BIT(EVD_PARAMETER_RESULT),
+    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &evd_parameter_result),
     .parse = rows_parse,
     .read = rows_read,
     .refuse = evd_view_refuse_missing,

@@ -219,7 +219,21 @@ START_TEST(a_command_on_exposures_that_writes_anything_else_dies) {
 }
 END_TEST
 
+static void derive_many_with_one_twice(struct evd_call *call) {
+    for (unsigned i = 0; i < 2500; i++) {
+        struct evd_form_session *session = session_of(call, call->ids.stage);
+        session->base.id = command_id(i + 1);
+        EVD_INSERT_RECORD(call, form_session, session);
+    }
+    derive_with_one_record_twice(call);
+}
+
+START_TEST(a_commit_of_thousands_of_writes_is_checked) {
+    expect_death(derive_many_with_one_twice, "a record is written twice (study)");
+}
+END_TEST
+
 EVD_TEST_MAIN("runtime: conformance", a_command_that_keeps_the_rules_lives,
               a_command_that_refers_to_a_record_it_did_not_read_dies, a_command_on_a_study_that_does_not_write_it_dies,
               an_interactive_command_that_writes_a_form_or_a_stage_dies, a_command_that_writes_a_record_twice_dies,
-              a_command_on_exposures_that_writes_anything_else_dies)
+              a_command_on_exposures_that_writes_anything_else_dies, a_commit_of_thousands_of_writes_is_checked)

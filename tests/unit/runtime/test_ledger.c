@@ -229,8 +229,37 @@ START_TEST(a_duplicate_at_commit_runs_the_command_again_too) {
 }
 END_TEST
 
+START_TEST(the_digest_of_a_json_command_covers_its_query) {
+    static const struct evd_parameter mode = {.name = "mode"};
+    static const struct evd_text fast = EVD_TEXT_INIT("fast");
+    const struct evd_argument arguments[] = {{0}, {.texts = &fast, .count = 1}};
+    const struct {
+        bool dry_run;
+        const struct evd_argument *arguments;
+        enum evd_outcome_code code;
+    } rows[] = {{true, NULL, EVD_OK},
+                {false, NULL, EVD_COMMAND_DIGEST_MISMATCH},
+                {true, arguments, EVD_COMMAND_DIGEST_MISMATCH},
+                {true, NULL, EVD_OK}};
+    struct evd_command command = evd_command_create_stage;
+    command.query = EVD_QUERY(&evd_parameter_dry_run, &mode);
+    begin();
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct asked *asked = asked_new(&house, &command, (struct evd_ids){.project = house.project}, house.admin,
+                                        command_id(1), "{\"name\":\"Stage\"}");
+        asked_call(asked)->options.dry_run = rows[i].dry_run;
+        asked_call(asked)->arguments = rows[i].arguments;
+        asked_go(asked);
+        struct reply reply = asked_end(asked);
+        ck_assert_int_eq(reply.code, rows[i].code);
+        reply_done(&reply);
+    }
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("runtime: the ledger", the_ledgers_receipt_is_what_was_answered_byte_for_byte,
               the_digest_does_not_see_how_the_json_was_spelt, the_digest_covers_command_caller_target_and_body,
               a_commands_digest_is_the_same_for_ever, a_refused_command_leaves_its_id_free,
               one_id_in_two_projects_is_two_commands, a_lost_race_on_the_ledger_replays_the_first_receipt,
-              a_duplicate_at_commit_runs_the_command_again_too)
+              a_duplicate_at_commit_runs_the_command_again_too, the_digest_of_a_json_command_covers_its_query)
