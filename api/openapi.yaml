@@ -2137,6 +2137,98 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/operations/{operation}/rows:
+    get:
+      operationId: listOperationRows
+      tags:
+        - Imports
+      summary: What became of the rows
+      description: |-
+        In the file's order. Without `result` those somebody may want to look at: refused, matched, stayed, and empty rows in
+        the middle of the file. An undo lists studies, by the rows that brought them. A page may have fewer rows than
+        `limit`, even none, and still a `next`.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/Result"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationRowPage"
+              example:
+                items:
+                  - place: 17
+                    result: refused
+                    code: malformedIdentifier
+                    column: doi
+                    sentence: "Row 17, column 4 (doi): This is not an identifier of that kind."
+                  - place: 30
+                    result: matched
+                    studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListOperationRows
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/operations:
     get:
       operationId: listOperations
@@ -2334,98 +2426,6 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: GetOperation
-      x-capability: administer
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/operations/{operation}/rows:
-    get:
-      operationId: listOperationRows
-      tags:
-        - Imports
-      summary: What became of the rows
-      description: |-
-        In the file's order. Without `result` those somebody may want to look at: refused, matched, stayed, and empty rows in
-        the middle of the file. An undo lists studies, by the rows that brought them. A page may have fewer rows than
-        `limit`, even none, and still a `next`.
-
-        Needs the role `admin`.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Operation"
-        - $ref: "#/components/parameters/Limit"
-        - $ref: "#/components/parameters/Cursor"
-        - $ref: "#/components/parameters/Result"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationRowPage"
-              example:
-                items:
-                  - place: 17
-                    result: refused
-                    code: malformedIdentifier
-                    column: doi
-                    sentence: "Row 17, column 4 (doi): This is not an identifier of that kind."
-                  - place: 30
-                    result: matched
-                    studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
-                next: null
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ListOperationRows
       x-capability: administer
       x-outcomes:
         - RetryableConflict
@@ -3470,6 +3470,846 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session:
+    get:
+      operationId: getSession
+      tags:
+        - Sessions
+      summary: Read one's own session
+      description: |-
+        As it stands, with all answers. An answer that another form of the same author changed since is `outdated` and has
+        what it is now beside it, in `current`; Fix takes that over. Without `current` it was taken back there: withdraw it here
+        too, or save it again. 404 when the caller has not worked on this study's form.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionView"
+              example:
+                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                versionSeq: 1
+                state: savedIncomplete
+                formVersion: 1
+                stamp: "117203451199488006"
+                exposureClass: independent
+                draftEtag: 1
+                answers:
+                  - question: randomised
+                    value: true
+                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
+                    outdated: true
+                    current:
+                      revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
+                      value: false
+                      notes: Methods, p. 4
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSession
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/versions:
+    get:
+      operationId: listSessionVersions
+      tags:
+        - Sessions
+      summary: List the versions of one's session
+      description: |-
+        Oldest first. 404 when the caller has not worked on this study's form.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionVersionPage"
+              example:
+                items:
+                  - versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                    versionSeq: 1
+                    kind: Save
+                    state: savedIncomplete
+                    formVersion: 1
+                    commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+                    stamp: "117203451199488006"
+                    savedAt: 2026-03-01T11:00:00.000Z
+                    answerCount: 1
+                    changedCount: 1
+                    exposureClass: independent
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListSessionVersions
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/versions/{version}:
+    get:
+      operationId: getSessionVersion
+      tags:
+        - Sessions
+      summary: Read one version of one's session
+      description: |-
+        Whole, with all its answers. It never changes; its exposure class may, and is in the list of versions.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionVersionView"
+              example:
+                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                baseVersionId: null
+                versionSeq: 1
+                kind: Save
+                formVersion: 1
+                commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+                stamp: "117203451199488006"
+                savedAt: 2026-03-01T11:00:00.000Z
+                answers:
+                  - question: randomised
+                    value: true
+                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSessionVersion
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/versions/{version}/changes:
+    get:
+      operationId: getSessionChanges
+      tags:
+        - Sessions
+      summary: Read what one version of one's session changed
+      description: |-
+        Against the version it was made from, place by place: what was there before, what is there after. An answer that was
+        taken back has no `after`, a first one no `before`. It never changes.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionChangesView"
+              example:
+                versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
+                baseVersionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                kind: Complete
+                stamp: "117203451199488007"
+                changes:
+                  - question: blinding
+                    before: null
+                    after:
+                      revision: e5f60718-293a-8b4c-95e6-f708192a3b4c
+                      value: double
+                      notes: Methods, p. 3
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSessionChanges
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/sessions/{session}:
+    get:
+      operationId: getSessionById
+      tags:
+        - Sessions
+      summary: Read any session
+      description: |-
+        One's own, or another reviewer's for who may see others (`admin`, `reconciler`); the ids are in the study's history.
+        404 for everybody else, as for a session that is not there.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Session"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionView"
+              example:
+                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                versionSeq: 1
+                state: savedIncomplete
+                formVersion: 1
+                stamp: "117203451199488006"
+                exposureClass: independent
+                draftEtag: 1
+                answers:
+                  - question: randomised
+                    value: true
+                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
+                    outdated: true
+                    current:
+                      revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
+                      value: false
+                      notes: Methods, p. 4
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSessionById
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/sessions/{session}/versions:
+    get:
+      operationId: listSessionVersionsById
+      tags:
+        - Sessions
+      summary: List the versions of any session
+      description: |-
+        Oldest first; for whom as in reading the session.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Session"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionVersionPage"
+              example:
+                items:
+                  - versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                    versionSeq: 1
+                    kind: Save
+                    state: savedIncomplete
+                    formVersion: 1
+                    commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+                    stamp: "117203451199488006"
+                    savedAt: 2026-03-01T11:00:00.000Z
+                    answerCount: 1
+                    changedCount: 1
+                    exposureClass: independent
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListSessionVersionsById
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/sessions/{session}/versions/{version}:
+    get:
+      operationId: getSessionVersionById
+      tags:
+        - Sessions
+      summary: Read one version of any session
+      description: |-
+        Whole, with all its answers; for whom as in reading the session. It never changes.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Session"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionVersionView"
+              example:
+                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                baseVersionId: null
+                versionSeq: 1
+                kind: Save
+                formVersion: 1
+                commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+                stamp: "117203451199488006"
+                savedAt: 2026-03-01T11:00:00.000Z
+                answers:
+                  - question: randomised
+                    value: true
+                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSessionVersionById
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/sessions/{session}/versions/{version}/changes:
+    get:
+      operationId: getSessionChangesById
+      tags:
+        - Sessions
+      summary: Read what one version of any session changed
+      description: |-
+        Place by place; for whom as in reading the session. It never changes.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Session"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionChangesView"
+              example:
+                versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
+                baseVersionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                kind: Complete
+                stamp: "117203451199488007"
+                changes:
+                  - question: blinding
+                    before: null
+                    after:
+                      revision: e5f60718-293a-8b4c-95e6-f708192a3b4c
+                      value: double
+                      notes: Methods, p. 3
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSessionChangesById
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/history:
+    get:
+      operationId: getStudyHistory
+      tags:
+        - Studies
+      summary: Read who did what on a study
+      description: |-
+        Newest first: every version of a session, and what was done to drafts besides typing. A reviewer sees what was done to
+        their own sessions, an administrator or reconciler to all. What a version changed is in its `changes`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HistoryPage"
+              example:
+                items:
+                  - stamp: "117203451199488007"
+                    at: 2026-03-01T11:20:00.000Z
+                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                    sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                    commandId: 5f607182-93a4-45b6-87d8-e9f001122334
+                    answerCount: 2
+                    kind: Complete
+                    versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
+                    versionSeq: 2
+                    formVersion: 1
+                    state: completed
+                    changedCount: 1
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetStudyHistory
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/draft:
     get:
@@ -4754,846 +5594,6 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session:
-    get:
-      operationId: getSession
-      tags:
-        - Sessions
-      summary: Read one's own session
-      description: |-
-        As it stands, with all answers. An answer that another form of the same author changed since is `outdated` and has
-        what it is now beside it, in `current`; Fix takes that over. Without `current` it was taken back there: withdraw it here
-        too, or save it again. 404 when the caller has not worked on this study's form.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionView"
-              example:
-                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
-                studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
-                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                versionSeq: 1
-                state: savedIncomplete
-                formVersion: 1
-                stamp: "117203451199488006"
-                exposureClass: independent
-                draftEtag: 1
-                answers:
-                  - question: randomised
-                    value: true
-                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-                    outdated: true
-                    current:
-                      revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
-                      value: false
-                      notes: Methods, p. 4
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSession
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session/versions:
-    get:
-      operationId: listSessionVersions
-      tags:
-        - Sessions
-      summary: List the versions of one's session
-      description: |-
-        Oldest first. 404 when the caller has not worked on this study's form.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/Limit"
-        - $ref: "#/components/parameters/Cursor"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionVersionPage"
-              example:
-                items:
-                  - versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                    versionSeq: 1
-                    kind: Save
-                    state: savedIncomplete
-                    formVersion: 1
-                    commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
-                    stamp: "117203451199488006"
-                    savedAt: 2026-03-01T11:00:00.000Z
-                    answerCount: 1
-                    changedCount: 1
-                    exposureClass: independent
-                next: null
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ListSessionVersions
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session/versions/{version}:
-    get:
-      operationId: getSessionVersion
-      tags:
-        - Sessions
-      summary: Read one version of one's session
-      description: |-
-        Whole, with all its answers. It never changes; its exposure class may, and is in the list of versions.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/Version"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionVersionView"
-              example:
-                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                baseVersionId: null
-                versionSeq: 1
-                kind: Save
-                formVersion: 1
-                commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
-                stamp: "117203451199488006"
-                savedAt: 2026-03-01T11:00:00.000Z
-                answers:
-                  - question: randomised
-                    value: true
-                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSessionVersion
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session/versions/{version}/changes:
-    get:
-      operationId: getSessionChanges
-      tags:
-        - Sessions
-      summary: Read what one version of one's session changed
-      description: |-
-        Against the version it was made from, place by place: what was there before, what is there after. An answer that was
-        taken back has no `after`, a first one no `before`. It never changes.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/Version"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionChangesView"
-              example:
-                versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
-                baseVersionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                kind: Complete
-                stamp: "117203451199488007"
-                changes:
-                  - question: blinding
-                    before: null
-                    after:
-                      revision: e5f60718-293a-8b4c-95e6-f708192a3b4c
-                      value: double
-                      notes: Methods, p. 3
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSessionChanges
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/sessions/{session}:
-    get:
-      operationId: getSessionById
-      tags:
-        - Sessions
-      summary: Read any session
-      description: |-
-        One's own, or another reviewer's for who may see others (`admin`, `reconciler`); the ids are in the study's history.
-        404 for everybody else, as for a session that is not there.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Session"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionView"
-              example:
-                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
-                studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
-                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                versionSeq: 1
-                state: savedIncomplete
-                formVersion: 1
-                stamp: "117203451199488006"
-                exposureClass: independent
-                draftEtag: 1
-                answers:
-                  - question: randomised
-                    value: true
-                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-                    outdated: true
-                    current:
-                      revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
-                      value: false
-                      notes: Methods, p. 4
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSessionById
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/sessions/{session}/versions:
-    get:
-      operationId: listSessionVersionsById
-      tags:
-        - Sessions
-      summary: List the versions of any session
-      description: |-
-        Oldest first; for whom as in reading the session.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Session"
-        - $ref: "#/components/parameters/Limit"
-        - $ref: "#/components/parameters/Cursor"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionVersionPage"
-              example:
-                items:
-                  - versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                    versionSeq: 1
-                    kind: Save
-                    state: savedIncomplete
-                    formVersion: 1
-                    commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
-                    stamp: "117203451199488006"
-                    savedAt: 2026-03-01T11:00:00.000Z
-                    answerCount: 1
-                    changedCount: 1
-                    exposureClass: independent
-                next: null
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ListSessionVersionsById
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/sessions/{session}/versions/{version}:
-    get:
-      operationId: getSessionVersionById
-      tags:
-        - Sessions
-      summary: Read one version of any session
-      description: |-
-        Whole, with all its answers; for whom as in reading the session. It never changes.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Session"
-        - $ref: "#/components/parameters/Version"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionVersionView"
-              example:
-                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                baseVersionId: null
-                versionSeq: 1
-                kind: Save
-                formVersion: 1
-                commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
-                stamp: "117203451199488006"
-                savedAt: 2026-03-01T11:00:00.000Z
-                answers:
-                  - question: randomised
-                    value: true
-                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSessionVersionById
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/sessions/{session}/versions/{version}/changes:
-    get:
-      operationId: getSessionChangesById
-      tags:
-        - Sessions
-      summary: Read what one version of any session changed
-      description: |-
-        Place by place; for whom as in reading the session. It never changes.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Session"
-        - $ref: "#/components/parameters/Version"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionChangesView"
-              example:
-                versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
-                baseVersionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                kind: Complete
-                stamp: "117203451199488007"
-                changes:
-                  - question: blinding
-                    before: null
-                    after:
-                      revision: e5f60718-293a-8b4c-95e6-f708192a3b4c
-                      value: double
-                      notes: Methods, p. 3
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSessionChangesById
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/studies/{study}/history:
-    get:
-      operationId: getStudyHistory
-      tags:
-        - Studies
-      summary: Read who did what on a study
-      description: |-
-        Newest first: every version of a session, and what was done to drafts besides typing. A reviewer sees what was done to
-        their own sessions, an administrator or reconciler to all. What a version changed is in its `changes`.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Limit"
-        - $ref: "#/components/parameters/Cursor"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: What is there.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/HistoryPage"
-              example:
-                items:
-                  - stamp: "117203451199488007"
-                    at: 2026-03-01T11:20:00.000Z
-                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                    reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                    formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                    sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
-                    commandId: 5f607182-93a4-45b6-87d8-e9f001122334
-                    answerCount: 2
-                    kind: Complete
-                    versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
-                    versionSeq: 2
-                    formVersion: 1
-                    state: completed
-                    changedCount: 1
-                next: null
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetStudyHistory
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
         - OutOfMemory
   /v1/projects/{project}/forms/{form}/exports/answers.csv:
     get:

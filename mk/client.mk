@@ -25,7 +25,7 @@ $(CLIENT)/tsconfig.json: mk/client.mk
 $(CLIENT)/compiled: $(CLIENT)/tsconfig.json $(CLIENT)/api.d.ts tests/http/tsconfig.json $(CLIENT_SRCS)
 	@echo '  TSC tests/http'
 	@rm -f $(CLIENT)/*.js $(CLIENT)/support/*.js
-	@$(NODE_MODULES)/.bin/tsc -p $(CLIENT)/tsconfig.json
+	@$(NODE_MODULES)/.bin/tsc $(TSC_FLAGS) -p $(CLIENT)/tsconfig.json
 	@touch $@
 
 ## make check-client    the API by a generated client, and the front end's client, against the real daemon (PROFILE=test)

@@ -1,6 +1,5 @@
 # Documents made from the sources, and the proof that they are up to date.
-DICTIONARY_SOURCES = src/records/definitions.def src/records/study.def src/records/evidence.def src/records/operations.def src/records/service.def \
-                     src/records/names.def src/records/indexes.def
+DICTIONARY_SOURCES = $(shell sed -n 's|^.include "\(.*\)"|src/\1|p' src/records/dictionary.def) src/records/names.def src/records/indexes.def
 CHECK_FAST_STAGES += dictionary-check
 
 .PHONY: docs dictionary dictionary-check

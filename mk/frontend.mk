@@ -28,7 +28,7 @@ $(PACKAGE)/made: $(FRONTEND)/tsconfig.json $(FRONTEND)/types/api.d.ts api/client
                  api/client/README.md VERSION $(FRONTEND_SRCS)
 	@echo '  TSC api/client'
 	@rm -rf $(PACKAGE) && mkdir -p $(PACKAGE)
-	@$(NODE_MODULES)/.bin/tsc -p $(FRONTEND)/tsconfig.json
+	@$(NODE_MODULES)/.bin/tsc $(TSC_FLAGS) -p $(FRONTEND)/tsconfig.json
 	@cp $(FRONTEND)/types/api.d.ts $(PACKAGE)/dist/
 	@cp api/client/README.md LICENSE $(PACKAGE)/
 	@sed 's/"version": "0.0.0"/"version": "$(VERSION)"/' api/client/package.json >$(PACKAGE)/package.json
@@ -46,7 +46,7 @@ $(FRONTEND)/tests/tsconfig.json: mk/frontend.mk
 $(FRONTEND)/tests/compiled: $(FRONTEND)/tests/tsconfig.json $(PACKAGE)/made tests/http/tsconfig.json $(FRONTEND_TEST_SRCS)
 	@echo '  TSC tests/client'
 	@rm -rf $(FRONTEND)/tests/client $(FRONTEND)/tests/http
-	@$(NODE_MODULES)/.bin/tsc -p $(FRONTEND)/tests/tsconfig.json
+	@$(NODE_MODULES)/.bin/tsc $(TSC_FLAGS) -p $(FRONTEND)/tests/tsconfig.json
 	@touch $@
 
 check-client: $(FRONTEND)/tests/compiled

@@ -1,0 +1,28 @@
+operations:
+  ListOperations:
+    tag: Imports
+    summary: List the operations
+    description: Of this project, the newest first.
+    response: {items: [{id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: import, status: succeeded, phase: settled, progress: {done: 1200, total: 1200}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: "2026-03-01T09:40:02.000Z", dryRun: false, skipRefused: true, source: "Embase, 2026-03-01", counts: {rows: 1200, added: 1187, matched: 11, refused: 2, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}], next: null}
+  GetOperation:
+    tag: Imports
+    summary: Read an operation
+    description: |
+      How far it is, and what came of it. While it runs the answer carries `Retry-After`. Of a dry run the counts say what
+      would become of the rows.
+    response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: import, status: running, phase: applying, progress: {done: 1000, total: 1200}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: true, source: "Embase, 2026-03-01", counts: {rows: 1200, added: 990, matched: 8, refused: 2, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+
+types:
+  operation_counts:
+    description: What became of the rows so far; of a dry run, what would.
+    members: {rows: Rows of the file.}
+  operation_page:
+    description: One page of operations.
+  operation_progress:
+    description: Rows of the file, or studies that are taken away.
+  operation_view:
+    description: Long work, how far it is, and what came of it.
+    members:
+      kind: What it does.
+      status: Is it under way, or how did it end?
+      undoes: The import it undoes; null for an import.

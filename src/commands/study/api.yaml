@@ -1,0 +1,78 @@
+operations:
+  AddStudies:
+    tag: Studies
+    summary: Add studies
+    description: |
+      Up to 1,000 rows at once. Each row is **added**, **matched** to the study that holds one of its identifiers already
+      (customId, DOI, PMID, OpenAlex id, however they are written: as an address, with `doi:`, in any case), or
+      **refused**. A match is reported, never merged. A row needs a title or an identifier.
+
+      All or nothing, unless `skipRefused`: then what can be added is, and the receipt says row by row what happened.
+      Send a long list in several calls, one after the other, each with a key of its own; after a lost answer send the
+      same rows with the same key.
+    request: {studies: [{title: Aspirin in acute stroke, doi: "https://doi.org/10.1000/182", year: 2019}], skipRefused: true}
+    response: {commandId: 3d4e5f60-7182-4394-a5b6-c7d8e9f00112, stamp: "117203451199488005", added: 1, matched: 0, refused: 0, rows: [{index: 0, result: added, studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011}]}
+  ListStudies:
+    tag: Studies
+    summary: List the studies
+    description: |
+      In an order that is fixed for ever but arbitrary. With `stage` and `state` only those a reviewer may look for there:
+      a page may then have fewer studies than `limit`, even none, and still a `next`.
+    response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 1, stamp: "117203451199488005", title: Aspirin in acute stroke, year: 2019, doi: 10.1000/182, metadataVersion: 0, forms: []}], next: null}
+  GetStudy:
+    tag: Studies
+    summary: Read a study
+    description: |
+      Bibliographic fields, and for each form that anybody worked on the counts and the caller's own entry. What other
+      reviewers did is there (`members`) only for who may see it.
+    response:
+      id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+      version: 2
+      stamp: "117203451199488006"
+      title: Aspirin in acute stroke
+      year: 2019
+      doi: 10.1000/182
+      metadataVersion: 0
+      forms:
+        - {formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, evaluatedUnder: {formSeq: 1, policyGeneration: 0, bindingSeq: 1}, places: 1, savedIncomplete: 0, completed: 1, qualifying: 1, ready: false, own: {reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, state: completed, standing: qualifying, versionSeq: 1}}
+  CorrectStudy:
+    tag: Studies
+    summary: Correct a study's fields
+    description: |
+      What is in `set` is set, what `clear` names is taken away, everything else stays. `metadataVersion` is the study's as
+      the person looked at it: when somebody corrected it since, the answer is `StaleBase`, base `metadata`. Identifiers
+      move with the study: an old one is free at once; one that another study holds is `ValidationFailed`, code
+      `heldByAnotherStudy`, with that study's `studyId`.
+    request: {metadataVersion: 0, set: {title: Aspirin in acute ischaemic stroke, pmid: "12345678"}, clear: [url]}
+    response: {commandId: 4a5b6c7d-8e9f-4011-8223-b4c5d6e7f809, stamp: "117203451199488007", id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 3, metadataVersion: 1}
+
+types:
+  correct_study_request:
+    description: What is corrected.
+    members: {metadataVersion: "The study's `metadataVersion` as the person looked at it."}
+  study_label:
+    description: What a column of the imported file said of the study.
+    members: {name: The column., value: What it said.}
+  study_receipt:
+    description: The study after this.
+    members: {version: The study's version after this.}
+  add_studies_request:
+    description: Rows to add.
+  batch_receipt:
+    description: What became of the rows.
+  form_entry_view:
+    description: How a study stands with one form.
+  member_entry_view:
+    description: One reviewer's work on one study's form.
+    members: {versionSeq: "Which version of the session, counted from 1."}
+  row_receipt:
+    description: What became of one row.
+    members: {studyId: "The study, when it was added or matched."}
+    names: {code: errorCode}
+  study_page:
+    description: One page of studies.
+  study_row:
+    description: One study as a source lists it. A title or an identifier is needed.
+  study_view:
+    description: A study.
+    members: {title: The title; null when only an identifier is known.}

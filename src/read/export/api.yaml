@@ -1,0 +1,55 @@
+operations:
+  ExportAnswersCsv:
+    tag: Exports
+    summary: Export answers as a table
+    description: |
+      The current version of every completed session on this form, as CSV (RFC 4180, UTF-8): a row for each study and
+      reviewer, one for each unit instance behind it, one for each chosen option of a split question under which
+      something is answered; a column for each question, and one for each option of a multichoice. Columns that are no
+      questions have a `/` in their names. `docs/exports.md` has an example.
+
+      Nothing that is exported is left out silently: an answer that ends before it is complete was cut off, by a fault or
+      because the caller may not export any more, and the connection shows it. The same evidence gives the same bytes.
+    response: "study/id,reviewer/id,element/path,design,outcomes,outcomes[death],outcomes[pain]\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,,rct,death,1,0\r\n"
+  ExportAnswersNdjson:
+    tag: Exports
+    summary: Export answers as lines of JSON
+    description: |
+      The same sessions in the same order, an object a line (`application/x-ndjson`; the schema is a line's): the study,
+      the reviewer, the version, and every answer with its place, its typed value, its notes, its revision and stamp.
+    response: {studyId: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5, customId: "0012", title: Aspirin and early recurrence, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, versionSeq: 2, formId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, formVersion: 1, stamp: "117203451199488007", savedAt: "2026-03-01T10:05:00.000Z", answers: [{question: blinding, path: [], value: double, notes: p. 3, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a, stamp: "117203451199488006"}]}
+  ExportSeriesCsv:
+    tag: Exports
+    summary: Export series, a row a point
+    description: |
+      The series among the same answers, long: where it stands, the question, and a point's time, average and error. In
+      `answers.csv` a series is one cell.
+    response: "study/id,reviewer/id,element/path,series/question,series/time,series/average,series/error\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,cohort=1f6e2d4c-3b5a-4798-8a6b-5c4d3e2f1a0b,weight,24,71.5,0.8\r\n"
+  ExportManifest:
+    tag: Exports
+    summary: What an export holds
+    description: |
+      Counts, the digests of the three files' bytes, and what each column means. It walks the same sessions as the files
+      do, so on a large project it takes as long. Its digests are those of the files when nothing was completed or
+      reopened between; of CSV files, without `spreadsheet=safe`.
+    response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, formId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, formName: Extraction, note: "The completed sessions as they stood while this manifest was made.", largestStamp: "117203451199488007", studies: 1, reviewers: 1, sessions: 1, answers: 1, formVersions: [{formVersion: 1, sessions: 1, answers: 1}], files: [{name: answers.csv, contentType: "text/csv; charset=utf-8; header=present", records: 1, bytes: 512, sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}], columns: [{name: blinding, question: blinding, kind: choice, label: Who was blinded?, options: [{id: double, label: Double}]}]}
+
+types:
+  export_answer:
+    description: One answer of an exported session.
+    members: {path: "The elements it stands under, outermost first; of an element's own answer, the element too."}
+  export_record:
+    description: All one reviewer answered on one study, in the version that is completed.
+    members: {answers: "In the order of the table's rows and columns."}
+  export_manifest:
+    description: What an export holds.
+    members: {studies: Studies with a session in it., answers: Answers in it.}
+  export_form_version:
+    description: Sessions of one form version.
+    members: {answers: Their answers.}
+  export_file:
+    description: One file of the export, as it was while the manifest was made.
+    members: {name: Its name.}
+  export_column:
+    description: What one column of the table means.
+    members: {name: "As in the header: the question's id, or `question[option]`.", question: The question., options: "Of a choice, whose cells hold their ids."}
