@@ -76,3 +76,9 @@ types:
   study_view:
     description: A study.
     members: {title: The title; null when only an identifier is known.}
+
+members:
+  volume: The journal's volume.
+  issue: The journal's issue.
+  pages: The page range or article number.
+  keywords: Keywords, separated by semicolons.

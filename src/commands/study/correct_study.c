@@ -17,8 +17,10 @@ struct text_field {
     { (member), offsetof(struct evd_study_row, name), offsetof(struct evd_study, name) }
 
 static const struct text_field texts[] = {
-    TEXT_FIELD(title, "title"),     TEXT_FIELD(abstract, "abstract"), TEXT_FIELD(authors, "authors"),
-    TEXT_FIELD(journal, "journal"), TEXT_FIELD(url, "url"),           TEXT_FIELD(pdf_relative_path, "pdfRelativePath")};
+    TEXT_FIELD(title, "title"),      TEXT_FIELD(abstract, "abstract"), TEXT_FIELD(authors, "authors"),
+    TEXT_FIELD(journal, "journal"),  TEXT_FIELD(url, "url"),           TEXT_FIELD(pdf_relative_path, "pdfRelativePath"),
+    TEXT_FIELD(volume, "volume"),    TEXT_FIELD(issue, "issue"),       TEXT_FIELD(pages, "pages"),
+    TEXT_FIELD(keywords, "keywords")};
 
 static const struct text_field identifiers[EVD_ROW_IDENTIFIERS] = {TEXT_FIELD(custom_id, "customId"),
                                                                    TEXT_FIELD(doi, "doi"), TEXT_FIELD(pmid, "pmid"),

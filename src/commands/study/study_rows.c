@@ -256,6 +256,10 @@ void evd_study_row_write(struct evd_call *call, const struct evd_judged_row *row
                                 .open_alex_id = row->identifiers[3].normal,
                                 .url = given->url,
                                 .pdf_relative_path = given->pdf_relative_path,
+                                .volume = given->volume,
+                                .issue = given->issue,
+                                .pages = given->pages,
+                                .keywords = given->keywords,
                                 .imported_by = origin.operation,
                                 .random_key = evd_study_random_key(row->study),
                                 .added_at = call->now_ms};
