@@ -53,6 +53,10 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
                                   .open_alex_id = study->open_alex_id,
                                   .url = study->url,
                                   .pdf_relative_path = study->pdf_relative_path,
+                                  .volume = study->volume,
+                                  .issue = study->issue,
+                                  .pages = study->pages,
+                                  .keywords = study->keywords,
                                   .metadata_version = study->metadata_seq};
     view.labels.items = study->labels.items;
     view.labels.count = study->labels.count;
