@@ -35,9 +35,9 @@ check-mongod-standin: $(MONGOD_TESTS)
 # Which server it is, and its cleaner.
 MONGODB := $(O)/tests/support/mongodb
 
-$(MONGODB): $(MONGODB).o
+$(MONGODB): $(MONGODB).o $(O)/tests/support/mongo_client.o $(O)/tests/support/mongo_address.o
 	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(ALL_LIBS)
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ -Wl,--as-needed $(ALL_LIBS)
 
 -include $(MONGODB).d
 

@@ -1,10 +1,12 @@
 /*
- * mongodb [clean]   say which server MONGODB_URI names; or drop the databases that tests left there
+ * Talks to the server in MONGODB_URI for scripts and TypeScript tests.
+ *
+ *   mongodb version              wait for a primary and print its version
+ *   mongodb run DATABASE JSON    run a command and print the reply
+ *   mongodb lease PID            print the URI of an empty database, reserved until that process exits
+ *   mongodb clean                drop the test databases
  */
-#include <mongoc/mongoc.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
+#include "mongo_client.h"
 
 static int fail(const bson_error_t *error) {
     (void)fprintf(stderr, "mongodb: %s\n", error->message);
@@ -41,16 +43,43 @@ static int clean(mongoc_client_t *client) {
     return done ? EXIT_SUCCESS : fail(&error);
 }
 
+static int run(mongoc_client_t *client, const char *database, const char *command) {
+    bson_t reply;
+    bson_error_t error;
+    bool done = mongo_client_run(client, database, command, &reply, &error);
+    char *json = bson_as_relaxed_extended_json(&reply, NULL);
+    (void)puts(json);
+    bson_free(json);
+    bson_destroy(&reply);
+    return done ? EXIT_SUCCESS : fail(&error);
+}
+
+static int lease(const char *server, const char *holder) {
+    char address[MONGO_ADDRESS_BYTES];
+    bson_error_t error;
+    if (!mongo_database_lease(server, (pid_t)strtol(holder, NULL, 10), address, &error)) return fail(&error);
+    (void)puts(address);
+    return EXIT_SUCCESS;
+}
+
+static int usage(void) {
+    (void)fputs("usage: MONGODB_URI=URI mongodb version | run DATABASE JSON | lease PID | clean\n", stderr);
+    return 2;
+}
+
+static int dispatch(mongoc_client_t *client, const char *uri, int argc, char *argv[]) {
+    if (argc == 2 && strcmp(argv[1], "version") == 0) return show(client);
+    if (argc == 4 && strcmp(argv[1], "run") == 0) return run(client, argv[2], argv[3]);
+    if (argc == 3 && strcmp(argv[1], "lease") == 0) return lease(uri, argv[2]);
+    if (argc == 2 && strcmp(argv[1], "clean") == 0) return clean(client);
+    return usage();
+}
+
 int main(int argc, char *argv[]) {
     const char *uri = getenv("MONGODB_URI");
-    bool cleans = argc == 2 && strcmp(argv[1], "clean") == 0;
-    if (uri == NULL || (argc != 1 && !cleans)) {
-        (void)fprintf(stderr, "usage: MONGODB_URI=mongodb://host/?replicaSet=rs0 mongodb [clean]\n");
-        return 2;
-    }
-    mongoc_init();
-    mongoc_client_t *client = mongoc_client_new(uri);
-    int status = client == NULL ? 2 : cleans ? clean(client) : show(client);
+    if (uri == NULL) return usage();
+    mongoc_client_t *client = mongo_client_new(uri);
+    int status = dispatch(client, uri, argc, argv);
     mongoc_client_destroy(client);
     mongoc_cleanup();
     return status;
