@@ -24,7 +24,9 @@ LIBRARY_CFLAGS = $(PKG_CFLAGS:-I%=-isystem %)
 VERSION := $(shell cat VERSION)
 O       := $(BUILD)/$(PROFILE)
 
-WARNINGS = -Wall -Wextra -Werror -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
+# A newer compiler's warning must not stop a user's build. The checks set WERROR for every profile.
+WERROR  ?= $(if $(filter release,$(PROFILE)),,-Werror)
+WARNINGS = -Wall -Wextra $(WERROR) -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
            -Wcast-qual -Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wswitch-enum
 CPPFLAGS += -D_GNU_SOURCE -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
 CFLAGS_BASE = -std=gnu17 -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
@@ -43,6 +45,14 @@ LDFLAGS_fuzz     = -fsanitize=address,undefined
 ifeq ($(PROFILE),fuzz)
 CC = clang
 endif
+ifneq ($(PROFILE),release)
+# Line tables are enough for backtraces and much cheaper to compile and link. For a debugger, pass CFLAGS=-g.
+CFLAGS ?= -g1
+endif
+ifeq ($(filter ccache,$(CC)),)
+CCACHE := $(shell command -v ccache)
+endif
+LDFLAGS_test := $(if $(shell command -v mold),-fuse-ld=mold)
 ifeq ($(filter $(PROFILE),release test asan tsan coverage fuzz),)
 $(error PROFILE is one of: release test asan tsan coverage fuzz)
 endif
@@ -94,7 +104,10 @@ $(O)/flags.stamp: FORCE
 $(O)/%.o: %.c $(O)/flags.stamp
 	@mkdir -p $(@D)
 	@echo '  CC $(PROFILE) $<'
-	@$(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
+	@$(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
+
+# Optimising a test case takes longer than running it. The two warnings give false alarms without optimisation.
+$(TESTS:=.o) $(PROGRAM_TESTS:=.o): private CFLAGS += -O0 -U_FORTIFY_SOURCE -Wno-clobbered -Wno-format-nonliteral
 
 $(LIB): $(LIB_OBJS)
 	@rm -f $@

@@ -38,7 +38,7 @@ soak overload slow-clients: $(BENCH) $(PROGRAMS)
 
 # The same for a moment. How long anything takes says nothing then; what is counted must be right.
 LOAD_CHECKS = soak overload slow-clients
-CHECK_STAGES += check-load@test
+CHECK_FULL_STAGES += check-load@test
 
 check-load: $(BENCH) $(PROGRAMS)
 	@mkdir -p $(BUILD)/bench $(BUILD)/totals

@@ -1,5 +1,6 @@
-# Every check of the project. A stage is `target` or `target@profile`, run by tools/stages in the order of the list;
-# other mk/*.mk add theirs with CHECK_FAST_STAGES += and CHECK_STAGES +=.
+# The checks, in three tiers that each include the one before. A stage is `target` (test profile) or `target@profile`.
+# Other mk/*.mk files add theirs with CHECK_FAST_STAGES +=, CHECK_STAGES += or CHECK_FULL_STAGES +=.
+# Stages run concurrently, so each must declare its prerequisites and write to files of its own.
 
 JOBS ?= $(shell nproc)
 
@@ -13,27 +14,35 @@ UNIT_TESTS  = $(if $(filter asan,$(PROFILE)),$(filter-out $(CALM_TESTS),$(TESTS)
 TSAN_TESTS = $(filter $(THREADED:%.c=$(O)/%) \
                       $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/mongod/% unit/runtime/%),$(TESTS))
 
-CHECK_FAST_STAGES += format-check tools-check arch-check headers-check pure-check@release check-unit@release
-CHECK_STAGES      += lint check-unit@asan check-commands@asan check-threads@tsan check-planted-race@tsan
-ifneq ($(PROGRAM_TESTS),)
-CHECK_FAST_STAGES += check-programs@test
-CHECK_STAGES      += check-programs@asan
+CHECK_FAST_STAGES += arch-check check-unit
+CHECK_STAGES      += check-programs format-check tools-check headers-check pure-check
+CHECK_FULL_STAGES += pure-check@release programs@release check-unit@release \
+                     check-unit@asan check-commands@asan check-programs@asan check-threads@tsan check-planted-race@tsan
+
+# tools/stages sets these. Each stage's recipes, and those of the prerequisites it builds, run under a timing shell.
+ifeq ($(MAKELEVEL),0)
+$(foreach stage,$(TIMED_STAGES),$(eval $(stage): SHELL = tools/timed-shell $(BUILD)/totals/$(stage)@$(PROFILE).ms))
+$(TIMED_STAGES:%=passed-%): passed-%: %
+	@touch $(BUILD)/totals/$*@$(PROFILE).passed
 endif
 
-STAGES  = tools/stages -j $(JOBS) -t $(BUILD)/totals
-RESTART = -- $(MAKE_COMMAND) $(MAKEOVERRIDES)
-RUN     = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/totals/$@@$(PROFILE)
+run-stages = tools/stages -j $(JOBS) -t $(BUILD)/totals $(or $(STAGES),$1) -- $(MAKE_COMMAND) WERROR=-Werror $(MAKEOVERRIDES)
+RUN = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/totals/$@@$(PROFILE)
 
-.PHONY: check check-fast check-unit check-commands check-threads check-programs check-planted-race format format-check \
-        arch-check pure-check tools-check headers-check lint lint-tidy lint-cppcheck lint-analyzer
+.PHONY: check check-fast check-full check-unit check-commands check-threads check-programs check-planted-race format format-check \
+        arch-check pure-check tools-check headers-check
 
-## make check           everything, sanitizers and linters included: what CI runs
-check:
-	@$(STAGES) $(CHECK_FAST_STAGES) $(CHECK_STAGES) $(RESTART)
-
-## make check-fast      formatting, architecture, headers, and the tests without sanitizers
+## make check-fast      the unit, store and command tests
 check-fast:
-	@$(STAGES) $(CHECK_FAST_STAGES) $(RESTART)
+	@$(call run-stages,$(CHECK_FAST_STAGES))
+
+## make check           also linters and every functional suite: what CI runs. STAGES='lint check-unit@asan' runs only those
+check:
+	@$(call run-stages,programs tests $(CHECK_FAST_STAGES) $(CHECK_STAGES))
+
+## make check-full      also sanitizers, static analyzers, all suites on MongoDB, fuzzing, load and deployment files
+check-full:
+	@$(call run-stages,programs tests $(CHECK_FAST_STAGES) $(CHECK_STAGES) $(CHECK_FULL_STAGES))
 
 ## make check-unit      the unit, store and command tests of one PROFILE
 check-unit: $(UNIT_TESTS) $(FAULTFS)
@@ -71,15 +80,16 @@ arch-check:
 
 # What rules without I/O are made of, and the libraries below them that they may call.
 PURE    = $(filter $(O)/src/domain/% $(O)/src/formats/%,$(LIB_OBJS))
-FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer clock sha256 stamp text uuid,$(O)/src/base/$f.o)
+FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer canary clock sha256 stamp text uuid,$(O)/src/base/$f.o)
 
-## make pure-check      do the compiled rules import no I/O, clock or allocator? (of the shipped build: PROFILE=release)
+## make pure-check      do the compiled rules import no I/O, clock or allocator?
 pure-check: $(PURE) $(FRIENDS)
 	@tools/pure-check $(PURE) -- $(FRIENDS)
 
 tools-check:
 	@tools/arch-check --self-test
 	@tools/pure-check --self-test
+	@tools/stages-test
 	@tests/support/run-test
 	@tests/http/run-test
 
@@ -87,39 +97,3 @@ tools-check:
 headers-check:
 	@printf '%s\n' $(sort $(HEADERS) $(wildcard src/*/*.h src/*/*/*.h)) | xargs -P $(JOBS) -n 1 \
 	    tools/header-check $(CC) $(filter-out evidenced/base/banned.h,$(CPPFLAGS:-include=)) $(LIBRARY_CFLAGS)
-
-## make lint            clang-tidy, cppcheck and gcc's analyzer, at zero findings (with -j they run side by side)
-lint: lint-tidy lint-cppcheck lint-analyzer
-
-# The linters see the test build: it is the shipped code plus the crash points.
-LINT          = $(BUILD)/lint
-LINT_SRCS     = $(LIB_SRCS) $(CTL_SRCS) src/main.c src/ctl.c
-LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu17 $(LIBRARY_CFLAGS)
-ANALYZED_SRCS = $(filter src/base/% src/domain/% src/records/%,$(LIB_SRCS))
-
-lint-tidy: $(LINT_SRCS:%.c=$(LINT)/tidy/%.ok)
-
-# The dependencies come from the compiler, so that only what changed is looked at again.
-$(LINT)/tidy/%.ok: %.c .clang-tidy mk/check.mk
-	@mkdir -p $(@D)
-	@echo '  TIDY $<'
-	@$(CC) $(LINT_FLAGS) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
-	@clang-tidy --quiet $< -- -Wall -Wextra $(LINT_FLAGS) >$(@:.ok=.log) 2>$(@:.ok=.err) || \
-	    { cat $(@:.ok=.log) $(@:.ok=.err); exit 1; }
-	@touch $@
-
-lint-analyzer: $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.o)
-
-$(LINT)/analyzer/%.o: %.c mk/check.mk
-	@mkdir -p $(@D)
-	@echo '  ANALYZE $<'
-	@$(CC) -O2 -Werror -fanalyzer $(LINT_FLAGS) -MMD -MP -c -o $@ $<
-
-lint-cppcheck:
-	@mkdir -p $(LINT)/cppcheck
-	@echo '  CPPCHECK src'
-	@cppcheck --quiet -j $(JOBS) --cppcheck-build-dir=$(LINT)/cppcheck --error-exitcode=1 --std=c11 --library=posix \
-	    --enable=warning,performance,portability --inline-suppr --suppressions-list=tools/cppcheck.suppressions \
-	    -D_GNU_SOURCE -DEVD_TEST=1 -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc $(LINT_SRCS)
-
--include $(LINT_SRCS:%.c=$(LINT)/tidy/%.d) $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d)

@@ -4,8 +4,7 @@
 CLIENT      = $(BUILD)/http
 CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/support/*.ts)
 
-CHECK_FAST_STAGES += api
-CHECK_STAGES      += check-client@test
+CHECK_STAGES += api check-client
 
 .PHONY: check-client
 

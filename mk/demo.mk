@@ -13,7 +13,7 @@ CHECK_STAGES += check-demo@test
 ## make demo            three reviewers, broken connections, a daemon that is killed, and a recount; seconds
 demo:
 	@$(DEMO_NODE)
-	@$(MAKE) --no-print-directory PROFILE=test demo-play
+	@$(MAKE) --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j $(JOBS)) PROFILE=test WERROR= demo-play
 
 # It takes a test build, whose daemon can be told to kill itself at a named place.
 demo-play: $(PROGRAMS)
@@ -25,7 +25,6 @@ run: $(PROGRAMS)
 	@$(NODE) examples/demo/run.mjs $(O) $(BUILD)/run $(PORT) && exec $(O)/evidenced --config $(BUILD)/run/evidenced.conf
 
 ## make check-demo      does the demo hold, and would its recount notice if something were lost or doubled?
-check-demo:
+check-demo: demo-play
 	@$(DEMO_NODE)
 	@$(NODE) --test examples/demo/recount.test.mjs
-	@$(MAKE) --no-print-directory demo

@@ -2,7 +2,7 @@
 FUZZ_SECONDS ?= 20
 FUZZERS      := $(patsubst tests/fuzz/%.c,%,$(sort $(wildcard tests/fuzz/fuzz_*.c)))
 FUZZ_BINS     = $(FUZZERS:%=$(O)/tests/fuzz/%)
-CHECK_STAGES += check-fuzz@fuzz
+CHECK_FULL_STAGES += check-fuzz@fuzz
 
 .PHONY: fuzz check-fuzz $(FUZZERS:%=run-%)
 

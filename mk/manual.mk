@@ -2,7 +2,7 @@
 MANUAL  := $(O)/tools/manual
 MANUALS  = $(O)/man/evidenced.1 $(O)/man/evidencectl.1 $(O)/man/evidencectl.bash
 
-CHECK_FAST_STAGES += manual@release options-check@release
+CHECK_STAGES += manual options-check
 
 .PHONY: manual options options-check
 

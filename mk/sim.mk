@@ -13,13 +13,14 @@ CANARY_SEEDS ?= 3000
 # The store's conformance suite on the store the simulator runs on: it keeps the same promises.
 SIM_STORE_TESTS = $(filter $(addprefix $(O)/tests/store/test_,port writes isolation indexes),$(TESTS))
 
-CHECK_STAGES += check-sim@test check-sim-canaries@test check-sim-store@test check-sim@asan
+CHECK_STAGES      += check-sim check-sim-store
+CHECK_FULL_STAGES += check-sim-more check-sim-canaries check-sim@asan
 
 # Only test builds have what it needs.
 SIM_PROFILE = $(if $(filter file,$(origin PROFILE)),test,$(PROFILE))
 SIM_RUNS    = sim sim-long sim-canaries
 
-.PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim check-sim-canaries check-sim-store
+.PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim check-sim-more check-sim-canaries check-sim-store
 
 ## make sim             simulated schedules: SEED=1 SCHEDULES=2000 STEPS=1500
 ## make sim-long        100,000 of them
@@ -36,10 +37,15 @@ run-sim-long: $(SIM)
 run-sim-canaries: $(SIM)
 	@$(SIM) --canaries --seed $(SEED) --schedules $(CANARY_SEEDS) --steps $(STEPS) --jobs $(JOBS)
 
-# Fewer under the sanitizers; and the same seeds once more, in a process of its own: every byte must be the same.
+# `make check` runs the first SHORT_SCHEDULES seeds and `make check-full` the rest.
+SHORT_SCHEDULES = 300
+
+check-sim-more: $(SIM)
+	@$(SIM) --seed $$(($(SHORT_SCHEDULES) + 1)) --schedules $$(($(SCHEDULES) - $(SHORT_SCHEDULES))) --steps $(STEPS) --jobs $(JOBS)
+
+# Some seeds run again in another process, and must produce the same bytes.
 check-sim: $(SIM)
-	@$(SIM) --schedules $(if $(filter asan,$(PROFILE)),300,$(SCHEDULES)) --steps $(STEPS) \
-	    --jobs $(if $(filter asan,$(PROFILE)),1,$(JOBS))
+	@$(SIM) --schedules $(SHORT_SCHEDULES) --steps $(STEPS) --jobs $(if $(filter asan,$(PROFILE)),1,$(JOBS))
 	@first=$$($(SIM) --schedules 50 --steps $(STEPS) --twice) && second=$$($(SIM) --schedules 50 --steps $(STEPS)) && \
 	    [ "$$first" = "$$second" ] || { printf '%s\n' "the same seeds run another way:" "$$first" "$$second"; exit 1; }
 

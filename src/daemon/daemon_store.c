@@ -15,6 +15,13 @@ enum { PRIMARY_MS = 60000, PASSWORD_BYTES = 1024 };
 
 enum { OTHERS = 3 }; /* who ask besides the workers: for readyz, operations, and this daemon's place */
 
+static void log_index_progress(void *log, const char *index, uint64_t records, bool complete) {
+    const struct evd_log_field fields[] = {EVD_LOG_FIELD_TEXT("index", evd_text_from(index)),
+                                           EVD_LOG_FIELD_U64("records", records)};
+    evd_log_event(log, EVD_LOG_INFO, complete ? "index-built" : "index-building", fields,
+                  sizeof fields / sizeof *fields);
+}
+
 static bool open_embedded(struct evd_daemon *daemon, char *ret_error) {
     char error[EVD_EMBEDDED_ERROR_BYTES] = "", *directory = NULL;
     if (asprintf(&directory, "%s/store", evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes) < 0)
@@ -22,6 +29,8 @@ static bool open_embedded(struct evd_daemon *daemon, char *ret_error) {
     struct evd_embedded_options options = {.directory = directory,
                                            .catalogue = evd_catalogue_stored(),
                                            .clock = daemon->clock,
+                                           .progress = log_index_progress,
+                                           .progress_self = daemon->log,
                                            .free_bytes_floor =
                                                evd_config_number(daemon->config, EVD_CONFIG_FREE_MIB) * EVD_MIB};
     daemon->store = evd_embedded_open(&options, error);

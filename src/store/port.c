@@ -117,6 +117,13 @@ struct evd_store_result evd_txn_scan(struct evd_txn *txn, const struct evd_range
     return result;
 }
 
+struct evd_store_result evd_txn_audit_indexes(struct evd_txn *txn, evd_uuid project, struct evd_index_audit *audit) {
+    assert(txn->phase == EVD_TXN_READING);
+    audit->mismatch_count = 0;
+    audit->complete = txn->store->adapter->txn_audit_indexes == NULL;
+    return audit->complete ? fine : txn->store->adapter->txn_audit_indexes(txn, project, audit);
+}
+
 struct evd_store_result evd_txn_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count) {
     assert(txn->phase == EVD_TXN_READING && txn->kind == EVD_READ_SNAPSHOT && count <= EVD_LIMIT_WRITES);
     writes_check(txn, writes, count);

@@ -35,6 +35,12 @@ static void find_log(void) {
     ck_assert_str_ne(log_path, "");
 }
 
+/* Leaves the files as a killed process does. */
+static void close_without_flush(void) {
+    evd_database_close(&((struct evd_embedded *)store)->database);
+    evd_store_close(store);
+}
+
 /* Commits of 3 KB each, so that the log has several blocks; closed as a killed process leaves it. */
 static void write_log(void) {
     prepare();
@@ -48,7 +54,7 @@ static void write_log(void) {
         ends[i + 1] = size_of_log();
         ck_assert_int_gt(ends[i + 1], ends[i]);
     }
-    evd_store_close(store);
+    close_without_flush();
     int file = open(log_path, O_RDONLY | O_CLOEXEC);
     ck_assert_int_eq(read(file, kept, sizeof kept), ends[COMMITS]);
     (void)close(file);
@@ -185,7 +191,7 @@ static unsigned restored_when_written_out(enum evd_family family) {
     insert_things(BEFORE_DAMAGE, OLDER);
     write_out(family);
     insert_things(OLDER, COMMITS);
-    evd_store_close(store);
+    close_without_flush();
     turn_bit(log_path, damage);
     ck_assert_ptr_null(open_at(directory));
     (void)snprintf(restored, sizeof restored, "%s.restored", directory);
@@ -220,12 +226,12 @@ START_TEST(torn_logs_of_earlier_crashes_keep_nobody_from_opening) {
         find_log();
         off_t before = size_of_log();
         ck_assert_int_eq(WRITE(inserting(thing_key(crash), IMAGE(.rank = 1, .pad_bytes = LARGE_BYTES))), EVD_STORE_OK);
-        evd_store_close(store);
+        close_without_flush();
         ck_assert_int_eq(truncate(log_path, before + LARGE_BYTES / 2), 0);
         open_here();
         ck_assert_uint_eq(latest(thing_key(crash)).size_bytes, 0);
         ck_assert_int_eq(WRITE(inserting(thing_key(100 + crash), IMAGE(.rank = 1))), EVD_STORE_OK);
-        evd_store_close(store);
+        close_without_flush();
     }
     open_here();
     for (unsigned crash = 0; crash < CRASHES; crash++)
@@ -234,7 +240,66 @@ START_TEST(torn_logs_of_earlier_crashes_keep_nobody_from_opening) {
 }
 END_TEST
 
-EVD_TEST_MAIN("store: a damaged log", damage_with_commits_behind_it_is_refused_with_the_place_and_what_to_do,
+START_TEST(a_clean_close_leaves_no_commit_only_in_the_log) {
+    prepare();
+    open_here();
+    insert_things(0, COMMITS);
+    evd_store_close(store);
+    find_log();
+    ck_assert_int_eq(size_of_log(), 0);
+    open_here();
+    ck_assert_uint_eq(records_there(), COMMITS);
+    suite_close();
+}
+END_TEST
+
+/* The files after ENOSPC in a log write and a kill while RocksDB resumes: a torn log, and only one family flushed. */
+static void tear_log_after_flush_of(enum evd_family family, size_t torn_bytes) {
+    prepare();
+    open_here();
+    find_log();
+    insert_things(0, OLDER);
+    write_out(family);
+    close_without_flush();
+    int file = open(log_path, O_RDWR | O_APPEND | O_CLOEXEC);
+    ck_assert_int_eq(pread(file, kept, torn_bytes, 0), torn_bytes);
+    ck_assert_int_eq(write(file, kept, torn_bytes), torn_bytes);
+    (void)close(file);
+}
+
+START_TEST(a_kill_during_recovery_from_a_full_disk_loses_nothing) {
+    for (unsigned i = 0; i < 4; i++) {
+        tear_log_after_flush_of(i % 2 == 0 ? EVD_FAMILY_RECORDS : EVD_FAMILY_INDEX, i < 2 ? 3 : 1000);
+        open_here();
+        ck_assert_uint_eq(records_there(), OLDER);
+        insert_things(OLDER, COMMITS);
+        close_without_flush();
+        open_here();
+        ck_assert_uint_eq(records_there(), COMMITS);
+        ck_assert_uint_eq(things_in_index(), COMMITS);
+        suite_close();
+    }
+}
+END_TEST
+
+START_TEST(a_truncated_log_with_later_commits_is_refused) {
+    prepare();
+    open_here();
+    find_log();
+    insert_things(0, OLDER);
+    write_out(EVD_FAMILY_INDEX);
+    insert_things(OLDER, COMMITS);
+    close_without_flush();
+    ck_assert_int_eq(truncate(log_path, size_of_log() - 100), 0);
+    ck_assert_ptr_null(open_at(directory));
+    ck_assert_msg(strstr(sentence, "ahead of WALs") != NULL, "%s", sentence);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("store: a damaged log", a_clean_close_leaves_no_commit_only_in_the_log,
+              a_kill_during_recovery_from_a_full_disk_loses_nothing, a_truncated_log_with_later_commits_is_refused,
+              damage_with_commits_behind_it_is_refused_with_the_place_and_what_to_do,
               a_last_commit_that_is_bad_is_what_a_crash_leaves,
               a_log_that_ends_in_the_middle_of_a_commit_is_what_a_crash_leaves,
               whoever_leaves_out_what_is_damaged_is_told_and_the_next_opening_finds_nothing,

@@ -7,6 +7,7 @@
 #ifndef EVIDENCED_STORE_ADAPTER_H
 #define EVIDENCED_STORE_ADAPTER_H
 
+#include "evidenced/store/audit.h"
 #include "evidenced/store/store.h"
 
 struct evd_store_adapter {
@@ -25,6 +26,8 @@ struct evd_store_adapter {
     void (*figures)(struct evd_store *, struct evd_store_figures *);
     void (*complaint)(struct evd_store *, char ret_complaint[EVD_STORE_COMPLAINT_BYTES]); /* NULL: it never says */
     void (*close)(struct evd_store *);
+    /* NULL: the adapter keeps no index entries of its own. */
+    struct evd_store_result (*txn_audit_indexes)(struct evd_txn *, evd_uuid project, struct evd_index_audit *);
 };
 
 struct evd_store {

@@ -6,8 +6,8 @@
  * flushed what it recovered, the fate of each pending commit is read back, and the gate opens. Only a commit whose
  * deadline ends before that is UNKNOWN.
  *
- * Index entries are written with their records: an index that is declared or changed later has no entries of the
- * records that were there before. Such a change is a new format.
+ * Index entries are written with their records. Opening builds every index that is new or has changed, and resumes an
+ * interrupted build.
  */
 #ifndef EVIDENCED_STORE_EMBEDDED_H
 #define EVIDENCED_STORE_EMBEDDED_H
@@ -24,10 +24,14 @@ struct evd_embedded_options {
     uint64_t write_buffer_bytes;           /* of all column families together; 0: 256 MiB */
     uint64_t block_cache_bytes;            /* 0: 32 MiB */
     bool leaves_out_damaged;               /* open a damaged log up to there, and say so */
+    /* Optional. Called during open after each stored batch of an index build, with the records indexed in this run. */
+    void (*progress)(void *self, const char *index, uint64_t records, bool complete);
+    void *progress_self;
 };
 
-/* 1 was that of versions before the first release, whose records had other names. */
-enum { EVD_EMBEDDED_FORMAT = 2, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
+/* 1 was that of versions before the first release, whose records had other names. 3 records which indexes are built.
+ * Opening upgrades 2 to 3, which keeps out the versions that would write records without maintaining newer indexes. */
+enum { EVD_EMBEDDED_FORMAT = 3, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
 
 /**
  * Open or create. On failure returns NULL and a sentence in ret_error for the operator: the directory is in use by

@@ -173,7 +173,7 @@ static bool is_empty(rocksdb_t *base, rocksdb_column_family_handle_t *const *fam
     return empty;
 }
 
-enum format { FORMAT_OURS, FORMAT_NONE, FORMAT_REFUSED };
+enum format { FORMAT_OURS, FORMAT_OLDER, FORMAT_NONE, FORMAT_REFUSED };
 
 /* The format key of an open database. REFUSED: ret_error says why. */
 static enum format format_check(rocksdb_t *base, rocksdb_column_family_handle_t *const *families, size_t count,
@@ -188,7 +188,8 @@ static enum format format_check(rocksdb_t *base, rocksdb_column_family_handle_t 
     bool known = value != NULL && evd_text_to_u64((struct evd_text){value, size_bytes}, &format);
     bool absent = value == NULL;
     rocksdb_free(value);
-    if (known && format >= EVD_EMBEDDED_OLDEST_FORMAT && format <= EVD_EMBEDDED_FORMAT) return FORMAT_OURS;
+    if (known && format >= EVD_EMBEDDED_OLDEST_FORMAT && format <= EVD_EMBEDDED_FORMAT)
+        return format == EVD_EMBEDDED_FORMAT ? FORMAT_OURS : FORMAT_OLDER;
     if (absent && is_empty(base, families, count)) return FORMAT_NONE;
     if (known && format > EVD_EMBEDDED_FORMAT)
         (void)EVD_REFUSE(
@@ -287,21 +288,51 @@ bool evd_database_flush(struct evd_database *database, char ret_error[EVD_EMBEDD
     return false;
 }
 
+/* Returns RocksDB's error message, or NULL. */
+static char *open_in_mode(struct evd_database *database, const struct evd_database_options *options,
+                          const char *directory, int recovery_mode) {
+    const rocksdb_options_t *family_options[EVD_FAMILY_COUNT] = {options->all, options->records, options->index};
+    char *message = NULL;
+    rocksdb_options_set_wal_recovery_mode(options->all, recovery_mode);
+    database->transactional = rocksdb_optimistictransactiondb_open_column_families(
+        options->all, directory, EVD_FAMILY_COUNT, family_names, family_options, database->families, &message);
+    rocksdb_options_set_wal_recovery_mode(options->all, rocksdb_point_in_time_recovery);
+    return message;
+}
+
+/* After a full disk cuts a log write short, RocksDB flushes the families one by one. A kill in between leaves one
+ * family "ahead of" a log that lacks only an unacknowledged commit. Ignoring that tail is safe unless later commits
+ * follow. */
+static char *open_and_recover(struct evd_database *database, const struct evd_database_options *options,
+                              const char *directory) {
+    char *message = open_in_mode(database, options, directory, rocksdb_point_in_time_recovery);
+    if (message == NULL || strstr(message, "ahead of WALs") == NULL || !evd_newest_log_is_torn(directory))
+        return message;
+    char *second = open_in_mode(database, options, directory, rocksdb_tolerate_corrupted_tail_records_recovery);
+    if (second == NULL) {
+        rocksdb_free(message);
+        return NULL;
+    }
+    rocksdb_free(second);
+    return message;
+}
+
 bool evd_database_open(struct evd_database *database, const struct evd_database_options *options, const char *directory,
                        bool may_create, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    const rocksdb_options_t *family_options[EVD_FAMILY_COUNT] = {options->all, options->records, options->index};
-    char *said = NULL;
     bool exists = false;
     if (!directory_check(options, directory, may_create, &exists, ret_error)) return false;
     rocksdb_options_set_create_if_missing(options->all, !exists);
     rocksdb_options_set_create_missing_column_families(options->all, may_create);
     struct evd_database opened = {0};
-    opened.transactional = rocksdb_optimistictransactiondb_open_column_families(
-        options->all, directory, EVD_FAMILY_COUNT, family_names, family_options, opened.families, &said);
+    char *said = open_and_recover(&opened, options, directory);
     if (said != NULL) return refuse_by_rocksdb(ret_error, directory, said);
     opened.base = rocksdb_optimistictransactiondb_get_base_db(opened.transactional);
     switch (format_check(opened.base, opened.families, EVD_FAMILY_COUNT, directory, ret_error)) {
     case FORMAT_OURS: break;
+    case FORMAT_OLDER:
+        if (format_write(&opened, options, directory, ret_error)) break;
+        evd_database_close(&opened);
+        return false;
     case FORMAT_NONE:
         /* Written out at once, so that no damaged log makes it a stranger's. */
         if (may_create && format_write(&opened, options, directory, ret_error) &&
@@ -323,7 +354,7 @@ bool evd_database_open_records(struct evd_database *database, const struct evd_d
     opened.base = open_read_only(options, directory, family_names, FAMILIES, opened.families, ret_error);
     if (opened.base == NULL) return false;
     enum format format = format_check(opened.base, opened.families, FAMILIES, directory, ret_error);
-    if (format == FORMAT_OURS) {
+    if (format == FORMAT_OURS || format == FORMAT_OLDER) {
         *database = opened;
         return true;
     }

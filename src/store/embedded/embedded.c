@@ -83,6 +83,12 @@ static void embedded_close(struct evd_store *base) {
     struct evd_embedded *store = (struct evd_embedded *)base;
     evd_gate_close(&store->gate);
     (void)pthread_join(store->recovery, NULL);
+    /* Damage to the log's last record looks like a crash and goes unnoticed; damage to a table file does not. If the
+     * flush fails, the log still holds every commit. */
+    char ignored[EVD_EMBEDDED_ERROR_BYTES];
+    if (store->database.base != NULL && !evd_gate_is_poisoned(&store->gate) &&
+        evd_space_suffices_to_open(&store->space))
+        (void)evd_database_flush(&store->database, ignored);
     evd_database_close(&store->database);
     embedded_free(store);
 }
@@ -91,6 +97,7 @@ static const struct evd_store_adapter embedded_adapter = {
     .txn_open = embedded_txn_open,
     .txn_get = evd_embedded_get,
     .txn_scan = evd_embedded_scan,
+    .txn_audit_indexes = evd_embedded_audit_indexes,
     .txn_commit = evd_embedded_commit,
     .txn_commit_again = evd_embedded_commit_again,
     .txn_close = embedded_txn_close,
@@ -154,15 +161,15 @@ static bool open_database(struct evd_embedded *store, bool leaves_out_damaged,
     return false;
 }
 
-static bool embedded_start(struct evd_embedded *store, bool leaves_out_damaged,
+static bool embedded_start(struct evd_embedded *store, const struct evd_embedded_options *options,
                            char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     if (mkdir(store->directory, 0700) != 0 && errno != EEXIST)
         return EVD_REFUSE(ret_error, "The directory %s cannot be made: %s.", store->directory, strerrordesc_np(errno));
     if (!evd_space_suffices_to_open(&store->space))
         return EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to open the store.",
                           store->directory);
-    if (!open_database(store, leaves_out_damaged, ret_error)) return false;
-    if (start_recovery(store, ret_error)) return true;
+    if (!open_database(store, options->leaves_out_damaged, ret_error)) return false;
+    if (evd_indexes_backfill(store, options, ret_error) && start_recovery(store, ret_error)) return true;
     evd_database_close(&store->database);
     return false;
 }
@@ -175,7 +182,7 @@ struct evd_store *evd_embedded_open(const struct evd_embedded_options *options,
         (void)EVD_REFUSE(ret_error, "There is no memory for the store.");
         return NULL;
     }
-    if (embedded_start(store, options->leaves_out_damaged, ret_error)) return &store->base;
+    if (embedded_start(store, options, ret_error)) return &store->base;
     embedded_free(store);
     return NULL;
 }

@@ -163,6 +163,13 @@ enum evd_entries_status evd_entries_collect(struct evd_entries *entries, const s
     return EVD_ENTRIES_OK;
 }
 
+enum evd_entries_status evd_entries_of_index(struct evd_entries *entries, const struct evd_index *index,
+                                             const struct evd_key *key, const char *document, size_t size_bytes) {
+    struct evd_image image;
+    if (!evd_document_image((const uint8_t *)document, size_bytes, &image)) return EVD_ENTRIES_MALFORMED;
+    return evd_entries_collect(entries, &(struct evd_catalogue){.indexes = index, .index_count = 1}, key, &image);
+}
+
 typedef void entry_visitor(void *self, const uint8_t *key, size_t size_bytes);
 
 static void visit(const struct evd_entries *entries, size_t at, entry_visitor *visitor, void *self) {

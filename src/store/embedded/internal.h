@@ -11,6 +11,8 @@
  *   commit.c     staging and committing; swap
  *   keys.c       bytes of record keys and index values
  *   entries.c    the index entries of a document
+ *   backfill.c   builds new and changed indexes at open
+ *   audit.c      compares indexes with records
  *   space.c      the space gate
  *   backup.c     a copy of an open store, or of a closed one
  *   restore.c    a store made of such a copy, damaged ones too
@@ -20,6 +22,7 @@
 
 #include "evidenced/base/sha256.h"
 #include "evidenced/store/adapter.h"
+#include "evidenced/store/audit.h"
 #include "evidenced/store/embedded.h"
 #include "store/document.h"
 
@@ -62,6 +65,9 @@ enum evd_entries_status { EVD_ENTRIES_OK, EVD_ENTRIES_MALFORMED, EVD_ENTRIES_NO_
 /** Replace what is in *entries by the entries of the document `image` (size 0: none) under `key`. */
 enum evd_entries_status evd_entries_collect(struct evd_entries *entries, const struct evd_catalogue *catalogue,
                                             const struct evd_key *key, const struct evd_image *image);
+/** The same for a single index and a document's stored bytes. */
+enum evd_entries_status evd_entries_of_index(struct evd_entries *entries, const struct evd_index *index,
+                                             const struct evd_key *key, const char *document, size_t size_bytes);
 void evd_entries_done(struct evd_entries *entries);
 
 /** Walk both in order; call `drop` for what only `before` has and `add` for what only `after` has. */
@@ -121,6 +127,9 @@ bool evd_is_log(const char *name);
 /** Would RocksDB recover everything that was acknowledged? False, and the beginning of a sentence, when a log is
  * damaged and has records behind that, or cannot be looked at. */
 bool evd_logs_are_sound(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+
+/** Does the newest non-empty write-ahead log end in an incomplete record? */
+bool evd_newest_log_is_torn(const char *directory);
 
 /* A commit whose fate RocksDB did not tell. One of its writes is the witness: it shows after reopening whether the
  * commit, which is all or nothing, landed. Counted references: its caller's and the gate's. Guarded by the gate. */
@@ -212,6 +221,10 @@ struct evd_embedded {
 
 void *evd_recovery_run(void *embedded);
 
+/** Builds and drops indexes until they match the catalogue. On false, ret_error says why and the next call resumes. */
+bool evd_indexes_backfill(struct evd_embedded *store, const struct evd_embedded_options *options,
+                          char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+
 /*
  * A session: from entering the gate to leaving it. Holds whatever RocksDB lends. A read copies into an arena whose
  * exhaustion jumps past our frames; so pinned values are parked here first, and session_end, which the owner of the
@@ -249,6 +262,11 @@ void evd_session_unpin(struct evd_session *session);
 struct evd_store_result evd_session_pin(struct evd_session *session, const struct evd_key *keys, size_t stride_bytes,
                                         size_t count);
 
+/** Takes the error message of a RocksDB read. NULL gives OK. */
+struct evd_store_result evd_read_error_result(char *message);
+
+struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid project,
+                                                   struct evd_index_audit *audit);
 struct evd_store_result evd_embedded_get(struct evd_txn *txn, const struct evd_key *keys, size_t count,
                                          struct evd_image *ret_images);
 struct evd_store_result evd_embedded_scan(struct evd_txn *txn, const struct evd_range *range, struct evd_key *ret_keys,

@@ -22,16 +22,19 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-enum { BLOCK_BYTES = 32768, HEAD_BYTES = 7, WHOLE = 1, FIRST = 2 };
+enum { BLOCK_BYTES = 32768, HEAD_BYTES = 7, WHOLE = 1, FIRST = 2, LAST = 4 };
 
 static const uint32_t castagnoli = 0x82F63B78U; /* its polynomial, reflected */
 
 struct check {
     uint32_t table[256]; /* of the checksum */
     uint8_t block[BLOCK_BYTES];
-    size_t size_bytes; /* of the block */
-    bool is_bad;       /* a fragment of this log was */
-    uint64_t bad_at;   /* the first */
+    size_t size_bytes;                   /* of the block */
+    bool is_bad;                         /* a fragment of this log was */
+    uint64_t bad_at;                     /* the first */
+    uint64_t read_bytes, complete_bytes; /* of this log: all, and up to the end of its last complete record */
+    uint64_t newest_number;              /* of the non-empty logs so far */
+    bool newest_is_torn;
 };
 
 static void table_make(struct check *check) {
@@ -78,7 +81,9 @@ static bool block_is_sound(struct check *check, uint64_t offset) {
             check->bad_at = offset + at;
         }
         at += size_bytes == 0 ? 1 : size_bytes;
+        if (!check->is_bad && (kind == WHOLE || kind == LAST)) check->complete_bytes = offset + at;
     }
+    check->read_bytes = offset + check->size_bytes;
     return true;
 }
 
@@ -99,6 +104,7 @@ static bool block_read(struct check *check, int file, uint64_t offset) {
 /* What cannot be read is RocksDB's to refuse. */
 static bool log_is_sound(struct check *check, int file) {
     check->is_bad = false;
+    check->read_bytes = check->complete_bytes = 0;
     for (uint64_t offset = 0; block_read(check, file, offset) && check->size_bytes > 0; offset += BLOCK_BYTES)
         if (!block_is_sound(check, offset)) return false;
     return true;
@@ -117,12 +123,17 @@ static bool check_one(struct check *check, int directory, const char *path, cons
         return EVD_REFUSE(ret_error, "The log %.40s in %.200s cannot be read: %s", name, path, strerrordesc_np(errno));
     bool sound = log_is_sound(check, file);
     (void)close(file);
+    uint64_t number = strtoull(name, NULL, 10);
+    if (check->read_bytes > 0 && number >= check->newest_number) {
+        check->newest_number = number;
+        check->newest_is_torn = check->complete_bytes < check->read_bytes;
+    }
     return sound ||
            EVD_REFUSE(ret_error, "The log %.40s in %.200s is damaged at byte %ju, and commits stand behind that", name,
                       path, (uintmax_t)check->bad_at);
 }
 
-bool evd_logs_are_sound(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+static bool check_all(const char *directory, bool *ret_newest_is_torn, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     struct check *check = calloc(1, sizeof *check);
     DIR *stream = check == NULL ? NULL : opendir(directory);
     bool sound = stream != NULL ||
@@ -131,6 +142,18 @@ bool evd_logs_are_sound(const char *directory, char ret_error[EVD_EMBEDDED_ERROR
     for (const char *name; sound && (name = evd_next_name(stream)) != NULL;)
         if (evd_is_log(name)) sound = check_one(check, dirfd(stream), directory, name, ret_error);
     if (stream != NULL) (void)closedir(stream);
+    if (sound) *ret_newest_is_torn = check->newest_is_torn;
     free(check);
     return sound;
+}
+
+bool evd_logs_are_sound(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    bool torn = false;
+    return check_all(directory, &torn, ret_error);
+}
+
+bool evd_newest_log_is_torn(const char *directory) {
+    char ignored[EVD_EMBEDDED_ERROR_BYTES];
+    bool torn = false;
+    return check_all(directory, &torn, ignored) && torn;
 }

@@ -108,13 +108,17 @@ static bool next_key(rocksdb_iterator_t *iterator, const struct bounds *bounds, 
     return true;
 }
 
-static struct evd_store_result iterator_result(const rocksdb_iterator_t *iterator) {
-    char *said = NULL;
-    rocksdb_iter_get_error(iterator, &said);
-    if (said == NULL) return evd_store_status_result(EVD_STORE_OK);
-    bool corrupt = strncmp(said, "Corruption", strlen("Corruption")) == 0;
-    rocksdb_free(said);
+struct evd_store_result evd_read_error_result(char *message) {
+    if (message == NULL) return evd_store_status_result(EVD_STORE_OK);
+    bool corrupt = strncmp(message, "Corruption", strlen("Corruption")) == 0;
+    rocksdb_free(message);
     return evd_store_status_result(corrupt ? EVD_STORE_CORRUPT : EVD_STORE_UNAVAILABLE);
+}
+
+static struct evd_store_result iterator_result(const rocksdb_iterator_t *iterator) {
+    char *message = NULL;
+    rocksdb_iter_get_error(iterator, &message);
+    return evd_read_error_result(message);
 }
 
 /* In one snapshot every entry has its document; the one that has none is named. */

@@ -84,9 +84,7 @@ static bool open_records(struct evd_database *database, const struct evd_databas
 struct rewriting {
     struct evd_database_options options;
     struct evd_database from, to;
-    const struct evd_catalogue *catalogue;
     rocksdb_writebatch_t *batch;
-    struct evd_entries entries; /* of the record in hand */
 };
 
 static bool write_batch(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
@@ -102,19 +100,13 @@ static bool write_batch(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED
 static bool add_record(struct rewriting *rewriting, const rocksdb_iterator_t *at) {
     size_t key_bytes = 0, value_bytes = 0;
     const char *key = rocksdb_iter_key(at, &key_bytes), *value = rocksdb_iter_value(at, &value_bytes);
-    const struct evd_entries *entries = &rewriting->entries;
     struct evd_key named;
     struct evd_image image;
     if (!evd_record_key_decode((const uint8_t *)key, key_bytes, &named) ||
-        !evd_document_image((const uint8_t *)value, value_bytes, &image) ||
-        evd_entries_collect(&rewriting->entries, rewriting->catalogue, &named, &image) != EVD_ENTRIES_OK)
+        !evd_document_image((const uint8_t *)value, value_bytes, &image))
         return false;
     rocksdb_writebatch_put_cf(rewriting->batch, rewriting->to.families[EVD_FAMILY_RECORDS], key, key_bytes, value,
                               value_bytes);
-    for (size_t i = 0; i < entries->count; i++)
-        rocksdb_writebatch_put_cf(rewriting->batch, rewriting->to.families[EVD_FAMILY_INDEX],
-                                  (const char *)entries->bytes + entries->entries[i].offset,
-                                  entries->entries[i].size_bytes, "", 0);
     return true;
 }
 
@@ -133,9 +125,8 @@ static bool add_records(struct rewriting *rewriting, rocksdb_iterator_t *at, cha
     return false;
 }
 
-static bool rewrite(const char *from, const char *to, const struct evd_catalogue *catalogue,
-                    char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    struct rewriting rewriting = {.catalogue = catalogue, .batch = rocksdb_writebatch_create()};
+static bool rewrite(const char *from, const char *to, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    struct rewriting rewriting = {.batch = rocksdb_writebatch_create()};
     rocksdb_readoptions_t *options = rocksdb_readoptions_create();
     evd_database_options_init(&rewriting.options, write_buffer_bytes, block_cache_bytes);
     bool written = open_records(&rewriting.from, &rewriting.options, from, ret_error) && mkdir(to, 0700) == 0 &&
@@ -149,7 +140,6 @@ static bool rewrite(const char *from, const char *to, const struct evd_catalogue
     evd_database_close(&rewriting.to);
     evd_database_close(&rewriting.from);
     evd_database_options_done(&rewriting.options);
-    evd_entries_done(&rewriting.entries);
     rocksdb_readoptions_destroy(options);
     rocksdb_writebatch_destroy(rewriting.batch);
     return written;
@@ -171,7 +161,7 @@ static bool rescue(const struct evd_embedded_options *options, const char *damag
                    char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     char ignored[EVD_EMBEDDED_ERROR_BYTES];
     if (strstr(ret_error, "ahead of WALs") == NULL || rename(options->directory, damaged) != 0 ||
-        !rewrite(damaged, options->directory, options->catalogue, ignored) || !opens(options, ignored))
+        !rewrite(damaged, options->directory, ignored) || !opens(options, ignored))
         return false;
     (void)discard(damaged, ignored); /* the next restore tries again */
     return !EVD_REFUSE(ret_error, "A log is damaged; the records that can be read were written into a new store.");

@@ -1,0 +1,33 @@
+/*
+ * The part of the store port that compares indexes with records, for verification.
+ */
+#ifndef EVIDENCED_STORE_AUDIT_H
+#define EVIDENCED_STORE_AUDIT_H
+
+#include "evidenced/store/store.h"
+
+enum { EVD_AUDIT_CURSOR_BYTES = 3200, EVD_AUDIT_MISMATCHES = 32 };
+
+struct evd_index_mismatch {
+    const struct evd_index *index;
+    evd_uuid id;  /* of the record */
+    bool missing; /* true: the record lacks an entry; false: an entry's record is gone or has other values */
+};
+
+/* Zero it to start. It may be copied, and carried from one transaction to the next. */
+struct evd_index_audit {
+    struct evd_index_mismatch mismatches[EVD_AUDIT_MISMATCHES]; /* found by the last call */
+    size_t mismatch_count;
+    bool complete;
+    /* The adapter's position. */
+    size_t pass, cursor_bytes;
+    uint8_t cursor[EVD_AUDIT_CURSOR_BYTES];
+};
+
+/**
+ * Compares the next bounded page of a project's records and index entries. Call it until audit->complete. A store whose
+ * server maintains the indexes completes at once. After a failure, *audit is undefined: retry from a copy.
+ */
+EVD_STORE_RESULT evd_txn_audit_indexes(struct evd_txn *txn, evd_uuid project, struct evd_index_audit *audit);
+
+#endif

@@ -1,0 +1,70 @@
+# Linters, at zero findings. They check every source file that tools/lint/exempt does not list.
+
+CHECK_STAGES      += lint-cppcheck lint-eslint lint-tidy
+CHECK_FULL_STAGES += lint-clang-analyzer lint-analyzer
+
+.PHONY: lint lint-tidy lint-cppcheck lint-eslint analyze lint-clang-analyzer lint-analyzer
+
+## make lint            clang-tidy, cppcheck and eslint
+lint: lint-tidy lint-cppcheck lint-eslint
+
+## make analyze         the path-sensitive analyzers of clang and gcc (slow)
+analyze: lint-clang-analyzer lint-analyzer
+
+# The linters see the test build: it is the shipped code plus the crash points.
+LINT          = $(BUILD)/lint
+LINT_EXEMPT  := $(file <tools/lint/exempt)
+LINT_TESTS   := $(filter-out $(strip $(LINT_EXEMPT)),$(wildcard tools/*.c tests/*/*.[ch] tests/*/*/*.[ch]))
+PRODUCT_SRCS  = $(LIB_SRCS) $(CTL_SRCS) src/main.c src/ctl.c
+LINT_SRCS     = $(PRODUCT_SRCS) $(filter %.c,$(LINT_TESTS))
+LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu17 $(LIBRARY_CFLAGS)
+LINT_HEADERS  = (include/evidenced|src)/$(subst $() ,,$(addprefix |/,$(notdir $(filter %.h,$(LINT_TESTS)))))
+ANALYZED_SRCS = $(filter src/base/% src/domain/% src/records/%,$(LIB_SRCS))
+
+# $(call tidy,CHECKS TO LEAVE OUT). The compiler lists the dependencies, so only changed files are checked again.
+define tidy
+@mkdir -p $(@D)
+@echo '  TIDY $<'
+@$(CC) $(LINT_FLAGS) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
+@clang-tidy --quiet --checks='$1' --header-filter='$(LINT_HEADERS)' $< -- -Wall -Wextra $(LINT_FLAGS) \
+    >$(@:.ok=.log) 2>&1 || { cat $(@:.ok=.log); exit 1; }
+@touch $@
+endef
+
+lint-tidy: $(LINT_SRCS:%.c=$(LINT)/tidy/%.ok)
+
+$(LINT)/tidy/%.ok: %.c .clang-tidy mk/lint.mk
+	$(call tidy,-clang-analyzer-*)
+
+lint-clang-analyzer: $(PRODUCT_SRCS:%.c=$(LINT)/clang-analyzer/%.ok)
+
+ONLY_ANALYZER = -bugprone-*,-performance-*,-portability-*
+$(LINT)/clang-analyzer/%.ok: %.c .clang-tidy mk/lint.mk
+	$(call tidy,$(ONLY_ANALYZER))
+
+lint-analyzer: $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.o)
+
+$(LINT)/analyzer/%.o: %.c mk/lint.mk
+	@mkdir -p $(@D)
+	@echo '  ANALYZE $<'
+	@$(CC) -O2 -Werror -fanalyzer $(LINT_FLAGS) -MMD -MP -c -o $@ $<
+
+lint-cppcheck:
+	@mkdir -p $(LINT)/cppcheck
+	@echo '  CPPCHECK'
+	@cppcheck --quiet -j $(JOBS) --cppcheck-build-dir=$(LINT)/cppcheck --error-exitcode=1 --std=c11 --library=posix \
+	    --enable=warning,performance,portability --inline-suppr --suppressions-list=tools/cppcheck.suppressions \
+	    $(patsubst %,'--suppress=*:%',$(filter %.h,$(strip $(LINT_EXEMPT)))) --include=tools/lint/check-macros.h \
+	    -D_GNU_SOURCE -DEVD_TEST=1 -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc $(LINT_SRCS)
+
+tools/lint/node_modules/.package-lock.json: tools/lint/package.json tools/lint/package-lock.json
+	@echo '  NPM tools/lint'
+	@cd tools/lint && { $(NPM_CI) || $(NPM_CI); }
+	@touch $@
+
+lint-eslint: tools/lint/node_modules/.package-lock.json
+	@echo '  ESLINT'
+	@tools/lint/node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
+
+-include $(LINT_SRCS:%.c=$(LINT)/tidy/%.d) $(PRODUCT_SRCS:%.c=$(LINT)/clang-analyzer/%.d) \
+         $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d)

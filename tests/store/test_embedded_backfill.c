@@ -1,0 +1,154 @@
+/*
+ * Indexes that are added, changed or removed between two opens, and the audit that compares them with the records.
+ */
+#include "embedded_suite.h"
+#include "evidenced/store/adapter.h"
+
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { GROUP = 100 };
+
+static uint64_t indexed_records;
+static bool kill_at_checkpoint;
+
+static void on_progress(void *self, const char *index, uint64_t records, bool complete) {
+    (void)self;
+    (void)index;
+    if (kill_at_checkpoint) (void)raise(SIGKILL);
+    if (complete) indexed_records += records;
+}
+
+static void open_with(const struct evd_index *list, size_t count) {
+    static struct evd_catalogue chosen;
+    chosen = catalogue;
+    chosen.indexes = list;
+    chosen.index_count = count;
+    indexed_records = 0;
+    const struct evd_embedded_options options = {.directory = directory,
+                                                 .catalogue = &chosen,
+                                                 .clock = evd_clock_system(),
+                                                 .free_bytes_floor = 1,
+                                                 .progress = on_progress};
+    store = evd_embedded_open(&options, sentence);
+    ck_assert_msg(store != NULL, "%s", sentence);
+}
+
+static void reopen_with(const struct evd_index *list, size_t count) {
+    evd_store_close(store);
+    open_with(list, count);
+}
+
+/* Ranks are 1 to count, which is a multiple of GROUP. */
+static void insert(evd_collection in, unsigned project, unsigned count) {
+    struct evd_write writes[GROUP];
+    for (unsigned i = 0; i < count; i++) {
+        writes[i % GROUP] = inserting(key_in(in, project, i), IMAGE(.rank = i + 1));
+        if (i % GROUP == GROUP - 1) ck_assert_int_eq(write_all(writes, GROUP), EVD_STORE_OK);
+    }
+}
+
+static size_t scanned(const struct evd_index *index, unsigned project) {
+    const struct evd_range range = {.index = index, .project = key_in(THINGS, project, 0).project, .limit = 20000};
+    struct evd_key *keys = EVD_NEW_ARRAY(&arena, struct evd_key, range.limit);
+    struct evd_image *images = EVD_NEW_ARRAY(&arena, struct evd_image, range.limit);
+    size_t count = 0;
+    struct evd_txn *txn = begin();
+    ck_assert_int_eq(evd_txn_scan(txn, &range, keys, images, &count).status, EVD_STORE_OK);
+    evd_txn_close(txn);
+    return count;
+}
+
+static void expect_audit(unsigned project, size_t missing, size_t stale) {
+    size_t found[2] = {0};
+    for (struct evd_index_audit audit = {0}; !audit.complete;) {
+        struct evd_txn *txn = begin();
+        ck_assert_int_eq(evd_txn_audit_indexes(txn, key_in(THINGS, project, 0).project, &audit).status, EVD_STORE_OK);
+        evd_txn_close(txn);
+        for (size_t i = 0; i < audit.mismatch_count; i++)
+            found[audit.mismatches[i].missing]++;
+    }
+    ck_assert_uint_eq(found[true], missing);
+    ck_assert_uint_eq(found[false], stale);
+}
+
+START_TEST(a_new_index_covers_old_records_of_every_project_and_is_built_once) {
+    prepare();
+    open_with(NULL, 0);
+    for (unsigned project = 1; project <= 3; project++) {
+        insert(NOTES, project, GROUP);
+        insert(THINGS, project, project == 2 ? 0 : 200);
+        insert(LEDGER, project, GROUP);
+    }
+    reopen_with(indexes, 1);
+    ck_assert_uint_eq(indexed_records, 400);
+    reopen_with(indexes, 1);
+    ck_assert_uint_eq(indexed_records, 0);
+    for (unsigned project = 1; project <= 3; project++)
+        ck_assert_uint_eq(scanned(&indexes[BY_RANK], project), project == 2 ? 0 : 200);
+    suite_close();
+}
+END_TEST
+
+START_TEST(an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition) {
+    static const struct evd_index changed = {"by_rank", THINGS, 1, 1, {"version"}};
+    const struct evd_key key = key_in(THINGS, 1, 0);
+    prepare();
+    open_with(indexes, 1);
+    insert(THINGS, 1, GROUP);
+    reopen_with(NULL, 0);
+    ck_assert_int_eq(WRITE(deleting(key, latest(key))), EVD_STORE_OK);
+    reopen_with(indexes, 1);
+    ck_assert_uint_eq(scanned(&indexes[BY_RANK], 1), GROUP - 1);
+    reopen_with(&changed, 1);
+    ck_assert_uint_eq(scanned(&changed, 1), GROUP - 1);
+    expect_audit(1, 0, 0);
+    suite_close();
+}
+END_TEST
+
+/* RocksDB's threads do not survive a fork, so the parent opens the store only after the child has died. */
+START_TEST(a_killed_build_resumes_at_its_last_checkpoint) {
+    int status = 0;
+    prepare();
+    pid_t child = fork();
+    if (child == 0) {
+        open_with(NULL, 0);
+        insert(THINGS, 1, 10300);
+        kill_at_checkpoint = true;
+        reopen_with(indexes, 1);
+        _exit(1);
+    }
+    ck_assert_int_eq(waitpid(child, &status, 0), child);
+    ck_assert(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);
+    open_with(indexes, 1);
+    ck_assert_uint_eq(indexed_records, 300);
+    ck_assert_uint_eq(scanned(&indexes[BY_RANK], 1), 10300);
+    suite_close();
+}
+END_TEST
+
+START_TEST(the_audit_reports_each_missing_and_stale_entry_of_a_project_once) {
+    struct evd_catalogue unindexed = catalogue;
+    const struct evd_key deleted = key_in(THINGS, 1, 3), changed = key_in(THINGS, 1, 1400);
+    unindexed.index_count = 0;
+    prepare();
+    open_here();
+    insert(THINGS, 1, 1500);
+    insert(THINGS, 2, GROUP);
+    store->catalogue = &unindexed;
+    insert(NOTES, 1, GROUP);
+    ck_assert_int_eq(WRITE(deleting(deleted, latest(deleted))), EVD_STORE_OK);
+    ck_assert_int_eq(WRITE(replacing(changed, latest(changed), IMAGE(.version = 2, .rank = 7))), EVD_STORE_OK);
+    store->catalogue = &catalogue;
+    expect_audit(1, GROUP + 1, 2);
+    expect_audit(2, 0, 0);
+    suite_close();
+}
+END_TEST
+
+EVD_TEST_MAIN("store: index backfill", a_new_index_covers_old_records_of_every_project_and_is_built_once,
+              an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition,
+              a_killed_build_resumes_at_its_last_checkpoint,
+              the_audit_reports_each_missing_and_stale_entry_of_a_project_once)

@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs';
+import js from '@eslint/js';
+import globals from 'globals';
+import typescript from 'typescript-eslint';
+
+const exempt = readFileSync(new URL('exempt', import.meta.url), 'utf8').trim().split('\n');
+
+export default [
+  { ignores: ['build/', 'build-*/', ...exempt] },
+  js.configs.recommended,
+  ...typescript.configs.recommended,
+  {
+    languageOptions: { globals: { ...globals.node, ...globals.browser } },
+    rules: { '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }] },
+  },
+  // Tests inspect raw JSON responses.
+  { files: ['tests/**'], rules: { '@typescript-eslint/no-explicit-any': 'off' } },
+];
