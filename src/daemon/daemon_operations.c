@@ -23,7 +23,8 @@ static void on_begun(void *self, const struct evd_driven *driven, bool taken_ove
 
 static void on_settled(void *self, const struct evd_driven *driven) {
     const struct evd_daemon *daemon = self;
-    int64_t since_ms = evd_clock_wall_ms(daemon->clock) - driven->stand.requested_at;
+    int64_t since_ms =
+        driven->stand.requested_at == 0 ? 0 : evd_clock_wall_ms(daemon->clock) - driven->stand.requested_at;
     const struct evd_log_field fields[] = {
         EVD_LOG_FIELD_UUID("project", driven->project), EVD_LOG_FIELD_UUID("operation", driven->operation),
         EVD_LOG_FIELD_TEXT("kind", kind_of(driven)),
@@ -42,6 +43,22 @@ static void on_stuck(void *self, const struct evd_driven *driven, const struct e
     evd_log_event(daemon->log, EVD_LOG_ERROR, "operation-stuck", fields, sizeof fields / sizeof *fields);
 }
 
+static void on_stalled(void *self, const struct evd_driven *driven) {
+    const struct evd_daemon *daemon = self;
+    const struct evd_log_field fields[] = {EVD_LOG_FIELD_UUID("project", driven->project),
+                                           EVD_LOG_FIELD_UUID("operation", driven->operation),
+                                           EVD_LOG_FIELD_TEXT("kind", kind_of(driven))};
+    evd_log_event(daemon->log, EVD_LOG_WARN, "operation-stalled", fields, sizeof fields / sizeof *fields);
+}
+
+static void on_job_failed(void *self, const struct evd_call *call) {
+    const struct evd_daemon *daemon = self;
+    const struct evd_log_field fields[] = {
+        EVD_LOG_FIELD_UUID("project", call->ids.project), EVD_LOG_FIELD_TEXT("job", evd_text_from(call->command->name)),
+        EVD_LOG_FIELD_TEXT("outcome", evd_text_from(evd_outcome_entry_of(call->outcome.code)->name))};
+    evd_log_event(daemon->log, EVD_LOG_WARN, "job-failed", fields, sizeof fields / sizeof *fields);
+}
+
 void evd_daemon_began(void *self, evd_uuid project, evd_uuid operation) {
     const struct evd_daemon *daemon = self;
     evd_driver_poke(daemon->driver, project, operation);
@@ -53,12 +70,17 @@ void evd_daemon_may_have_begun(void *self, evd_uuid project, evd_uuid operation)
 }
 
 void evd_daemon_drive(struct evd_daemon *daemon) {
-    struct evd_driver_options options = {
-        .runtime = daemon->runtime,
-        .clock = daemon->clock,
-        .operations = daemon->operations,
-        .has_thread = true,
-        .observer = {.self = daemon, .begun = on_begun, .settled = on_settled, .stuck = on_stuck}};
+    struct evd_driver_options options = {.runtime = daemon->runtime,
+                                         .clock = daemon->clock,
+                                         .operations = daemon->operations,
+                                         .jobs = evd_jobs(),
+                                         .has_thread = true,
+                                         .observer = {.self = daemon,
+                                                      .begun = on_begun,
+                                                      .settled = on_settled,
+                                                      .stuck = on_stuck,
+                                                      .stalled = on_stalled,
+                                                      .job_failed = on_job_failed}};
     options.plans = evd_operation_plans(&options.plan_count);
     daemon->driver = evd_driver_open(&options);
 }

@@ -1,20 +1,20 @@
 #include "evidenced/domain/standing.h"
 
 enum evd_standing evd_standing_of(enum evd_session_state state, int64_t pinned_seq, int64_t published_seq,
-                                  const struct evd_policy_view *policies, size_t count) {
-    enum evd_completed_policy verdict = EVD_KEEP_COUNTED;
+                                  const struct evd_version_policy *policies, size_t count) {
+    int completed = EVD_KEEP_COUNTED, incomplete = EVD_INCOMPLETE_KEEP;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_version_policy *policy = &policies[i];
+        if (policy->seq <= pinned_seq || policy->seq > published_seq) continue;
+        if (policy->overrides_earlier || policy->completed.value > completed) completed = policy->completed.value;
+        if (policy->overrides_earlier || policy->incomplete.value > incomplete) incomplete = policy->incomplete.value;
+    }
+    if (state == EVD_SESSION_SAVED_INCOMPLETE && incomplete == EVD_INCOMPLETE_NEEDS_UPDATING)
+        return EVD_STANDING_NEEDS_UPDATING;
     if (state != EVD_SESSION_COMPLETED) return EVD_STANDING_NOT_APPLICABLE;
     if (pinned_seq >= published_seq) return EVD_STANDING_QUALIFYING;
-    for (size_t i = 0; i < count; i++) {
-        if (policies[i].seq <= pinned_seq || policies[i].seq > published_seq) continue;
-        if (policies[i].overrides_earlier || policies[i].completed > verdict) verdict = policies[i].completed;
-    }
-    switch (verdict) {
-    case EVD_KEEP_COUNTED: return EVD_STANDING_PINNED_OLDER_COUNTED;
-    case EVD_NEEDS_UPDATING: return EVD_STANDING_NEEDS_UPDATING;
-    case EVD_NOT_COUNTED: return EVD_STANDING_PINNED_OLDER_NOT_COUNTED;
-    }
-    return EVD_STANDING_NEEDS_UPDATING;
+    if (completed == EVD_KEEP_COUNTED) return EVD_STANDING_PINNED_OLDER_COUNTED;
+    return completed == EVD_NOT_COUNTED ? EVD_STANDING_PINNED_OLDER_NOT_COUNTED : EVD_STANDING_NEEDS_UPDATING;
 }
 
 bool evd_standing_qualifies(enum evd_standing standing) {

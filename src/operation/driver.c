@@ -8,6 +8,8 @@
 
 #include <assert.h>
 
+enum { LEASE_CHECK_MS = 30000 };
+
 static int64_t now_ms(const struct evd_driver *driver) {
     return evd_clock_monotonic_ms(driver->options.clock);
 }
@@ -113,7 +115,8 @@ void evd_driver_expect(struct evd_driver *driver, evd_uuid project, evd_uuid ope
 }
 
 static void list_again_locked(struct evd_listing *listing) {
-    listing->again = listing->over = false;
+    listing->again = listing->over = listing->only_expired = false;
+    listing->hand.due_ms = 0;
     listing->inherits = true;
     listing->page.after = evd_uuid_nil();
 }
@@ -134,11 +137,15 @@ static bool comes_before(const struct evd_running *a, const struct evd_running *
     return evd_uuid_compare(a->driven.operation, b->driven.operation) < 0;
 }
 
+static bool is_phased(const struct evd_running *running) {
+    return running->driven.plan != NULL && running->driven.plan->phases != NULL;
+}
+
 /* One whose record was not seen yet may have been asked for before; one that may never come is not waited for. */
 static bool is_first_of_its_project(const struct evd_driver *driver, const struct evd_running *running) {
     for (const struct evd_running *each = driver->first; each != NULL; each = each->next) {
         bool may_not_come = each->is_expected && !each->is_known;
-        if (each == running || each->is_stuck || may_not_come ||
+        if (each == running || each->is_stuck || may_not_come || is_phased(each) ||
             !evd_uuid_equal(each->driven.project, running->driven.project))
             continue;
         if (!each->is_known || comes_before(each, running)) return false;
@@ -148,28 +155,41 @@ static bool is_first_of_its_project(const struct evd_driver *driver, const struc
 
 static bool can_begin(const struct evd_driver *driver, const struct evd_running *running, int64_t now) {
     if (running->hand.busy || running->is_stuck || running->hand.due_ms > now) return false;
-    return running->need != EVD_RUNNING_NEEDS_STEP || is_first_of_its_project(driver, running);
+    return running->need != EVD_RUNNING_NEEDS_STEP || is_phased(running) || is_first_of_its_project(driver, running);
 }
 
 static void take_in_hand(struct evd_driver *driver, struct evd_hand *hand) {
     hand->busy = true;
     hand->answered = false;
+    hand->turn = ++driver->turn;
     driver->in_hand++;
 }
 
-/* The one whose project had its last turn longest ago. */
-static struct evd_running *choose_locked(struct evd_driver *driver) {
-    int64_t now = now_ms(driver);
+/* Projects take turns, and so do the operations of one project. */
+static bool has_waited_longer(const struct evd_running *a, const struct evd_running *b) {
+    return a->last_turn != b->last_turn ? a->last_turn < b->last_turn : a->hand.turn < b->hand.turn;
+}
+
+/* NULL when none can run, or when `job` has waited longer. */
+static struct evd_running *choose_locked(struct evd_driver *driver, const struct evd_scheduled_job *job, int64_t now) {
     struct evd_running *chosen = NULL;
     for (struct evd_running *each = driver->first; each != NULL; each = each->next)
-        if ((chosen == NULL || each->last_turn < chosen->last_turn) && can_begin(driver, each, now)) chosen = each;
-    if (chosen == NULL) return NULL;
-    driver->turn++;
+        if ((chosen == NULL || has_waited_longer(each, chosen)) && can_begin(driver, each, now)) chosen = each;
+    if (chosen == NULL || (job != NULL && job->hand.turn < chosen->last_turn)) return NULL;
+    take_in_hand(driver, &chosen->hand);
     for (struct evd_running *each = driver->first; each != NULL; each = each->next)
         if (evd_uuid_equal(each->driven.project, chosen->driven.project)) each->last_turn = driver->turn;
-    take_in_hand(driver, &chosen->hand);
     chosen->may_be_missing = chosen->is_expected;
     return chosen;
+}
+
+static struct evd_scheduled_job *due_job_locked(const struct evd_driver *driver, int64_t now) {
+    struct evd_scheduled_job *due = NULL;
+    for (size_t i = 0; i < driver->job_count; i++) {
+        const struct evd_hand *hand = &driver->jobs[i].hand;
+        if (!hand->busy && hand->due_ms <= now && (due == NULL || hand->turn < due->hand.turn)) due = &driver->jobs[i];
+    }
+    return due;
 }
 
 static struct evd_running *answered_locked(struct evd_driver *driver) {
@@ -188,6 +208,7 @@ static void list_begin(struct evd_driver *driver) {
 }
 
 static void found_locked(struct evd_driver *driver, const struct evd_open_entry *entry) {
+    if (driver->listing.only_expired && !entry->lease_expired) return;
     struct evd_running *known = listed(driver, entry->project, entry->operation);
     if (known == NULL)
         (void)add_locked(driver, entry->project, entry->operation, EVD_RUNNING_NEEDS_TAKE_OVER);
@@ -207,6 +228,8 @@ static void list_settle(struct evd_driver *driver) {
             found_locked(driver, &listing->page.entries[i]);
         listing->over = listing->page.count < EVD_OPEN_PAGE;
         if (!listing->over) listing->page.after = listing->page.entries[EVD_OPEN_PAGE - 1].operation;
+        if (listing->over)
+            listing->hand.due_ms = driver->options.jobs == NULL ? INT64_MAX : now_ms(driver) + LEASE_CHECK_MS;
         if (listing->over && listing->again) list_again_locked(listing);
         listing->hand.pauses = 0;
     } else {
@@ -226,11 +249,22 @@ static void settled(struct evd_driver *driver, struct evd_running *running) {
     running_free(running);
 }
 
+static void check_time_limit(struct evd_driver *driver, struct evd_running *running) {
+    const struct evd_driver_observer *observer = &driver->options.observer;
+    int64_t stalls_at = running->driven.stand.stalls_at;
+    if (running->is_stalled || stalls_at == 0 || evd_clock_wall_ms(driver->options.clock) < stalls_at) return;
+    lock(driver);
+    running->is_stalled = true;
+    unlock(driver);
+    if (observer->stalled != NULL) observer->stalled(observer->self, &running->driven);
+}
+
 static void take_up(struct evd_driver *driver, struct evd_running *running) {
     unsigned pauses = running->hand.pauses;
     bool took_effect = running->need == EVD_RUNNING_NEEDS_STEP && running->hand.call.outcome.code == EVD_OK;
     bool leaves = evd_running_settle(running);
     evd_hand_free(&running->hand);
+    if (!leaves) check_time_limit(driver, running);
     lock(driver);
     running->hand.busy = running->hand.answered = false;
     driver->in_hand--;
@@ -247,51 +281,97 @@ static void take_up(struct evd_driver *driver, struct evd_running *running) {
     if (leaves) settled(driver, running);
 }
 
-bool evd_driver_step(struct evd_driver *driver) {
-    struct evd_listing *listing = &driver->listing;
-    struct evd_running *chosen = NULL;
+static void finish_job_call(struct evd_driver *driver, struct evd_scheduled_job *job) {
+    evd_job_settle(job);
+    evd_hand_free(&job->hand);
+    lock(driver);
+    job->hand.busy = job->hand.answered = false;
+    driver->in_hand--;
+    unlock(driver);
+}
+
+static bool finish_one(struct evd_driver *driver) {
+    struct evd_scheduled_job *job = NULL;
     lock(driver);
     struct evd_running *answered = answered_locked(driver);
-    bool listed = listing->hand.answered;
-    bool lists = answered == NULL && !listed && !driver->stopping && !listing->over && !listing->hand.busy &&
-                 listing->hand.due_ms <= now_ms(driver);
-    if (lists)
-        take_in_hand(driver, &listing->hand);
-    else if (answered == NULL && !listed && !driver->stopping)
-        chosen = choose_locked(driver);
+    bool is_listed = driver->listing.hand.answered;
+    for (size_t i = 0; i < driver->job_count; i++)
+        if (driver->jobs[i].hand.answered) job = &driver->jobs[i];
     unlock(driver);
     if (answered != NULL)
         take_up(driver, answered);
-    else if (listed)
+    else if (is_listed)
         list_settle(driver);
-    else if (lists)
+    else if (job != NULL)
+        finish_job_call(driver, job);
+    return answered != NULL || is_listed || job != NULL;
+}
+
+static bool start_listing_locked(struct evd_driver *driver, int64_t now) {
+    struct evd_listing *listing = &driver->listing;
+    if (listing->hand.busy || listing->hand.due_ms > now) return false;
+    if (listing->over) {
+        list_again_locked(listing);
+        listing->only_expired = true;
+        listing->inherits = false;
+    }
+    take_in_hand(driver, &listing->hand);
+    return true;
+}
+
+static bool start_one(struct evd_driver *driver, int64_t now) {
+    struct evd_running *chosen = NULL;
+    struct evd_scheduled_job *job = NULL;
+    lock(driver);
+    bool lists = !driver->stopping && start_listing_locked(driver, now);
+    if (!driver->stopping && !lists) {
+        job = due_job_locked(driver, now);
+        chosen = choose_locked(driver, job, now);
+        if (chosen == NULL && job != NULL) take_in_hand(driver, &job->hand);
+    }
+    unlock(driver);
+    if (lists)
         list_begin(driver);
     else if (chosen != NULL)
         evd_running_begin(chosen);
-    return answered != NULL || listed || lists || chosen != NULL;
+    else if (job != NULL)
+        evd_job_begin(job);
+    return lists || chosen != NULL || job != NULL;
+}
+
+static bool step_at(struct evd_driver *driver, int64_t now) {
+    return finish_one(driver) || start_one(driver, now);
+}
+
+bool evd_driver_step(struct evd_driver *driver) {
+    return step_at(driver, now_ms(driver));
 }
 
 /* The thread. */
 
+static int64_t earlier_due(int64_t due, const struct evd_hand *hand, int64_t now) {
+    return !hand->busy && hand->due_ms > now && hand->due_ms < due ? hand->due_ms : due;
+}
+
 /* When something may be begun that cannot now; INT64_MAX: not by time alone. */
-static int64_t next_due_locked(const struct evd_driver *driver) {
-    int64_t now = now_ms(driver), due = INT64_MAX;
-    if (driver->stopping) return due;
-    if (!driver->listing.over && !driver->listing.hand.busy && driver->listing.hand.due_ms > now)
-        due = driver->listing.hand.due_ms;
+static int64_t next_due_locked(const struct evd_driver *driver, int64_t now) {
+    if (driver->stopping) return INT64_MAX;
+    int64_t due = earlier_due(INT64_MAX, &driver->listing.hand, now);
     for (const struct evd_running *each = driver->first; each != NULL; each = each->next)
-        if (!each->hand.busy && !each->is_stuck && each->hand.due_ms > now && each->hand.due_ms < due)
-            due = each->hand.due_ms;
+        if (!each->is_stuck) due = earlier_due(due, &each->hand, now);
+    for (size_t i = 0; i < driver->job_count; i++)
+        due = earlier_due(due, &driver->jobs[i].hand, now);
     return due;
 }
 
-static void wait_locked(struct evd_driver *driver) {
-    int64_t due = next_due_locked(driver);
+/* `now` is the instant at which nothing could run. A later clock reading would skip what fell due in between. */
+static void wait_locked(struct evd_driver *driver, int64_t now) {
+    int64_t due = next_due_locked(driver, now);
     if (due == INT64_MAX) {
         (void)pthread_cond_wait(&driver->changed, &driver->mutex);
         return;
     }
-    evd_condition_wait(&driver->changed, &driver->mutex, due - now_ms(driver));
+    evd_condition_wait(&driver->changed, &driver->mutex, due - now);
 }
 
 static void *thread_main(void *self) {
@@ -300,13 +380,25 @@ static void *thread_main(void *self) {
     while (!driver->closing || driver->in_hand > 0) {
         driver->news = false;
         unlock(driver);
-        bool did_something = evd_driver_step(driver);
+        int64_t now = now_ms(driver);
+        bool did_something = step_at(driver, now);
         lock(driver);
         bool waits = !did_something && !driver->news && !(driver->closing && driver->in_hand == 0);
-        if (waits) wait_locked(driver);
+        if (waits) wait_locked(driver, now);
     }
     unlock(driver);
     return NULL;
+}
+
+static void schedule_jobs(struct evd_driver *driver) {
+    const struct evd_job *const *jobs = driver->options.jobs;
+    if (jobs == NULL) return;
+    while (jobs[driver->job_count] != NULL)
+        driver->job_count++;
+    driver->jobs = calloc(driver->job_count + 1, sizeof *driver->jobs);
+    if (driver->jobs == NULL) abort();
+    for (size_t i = 0; i < driver->job_count; i++)
+        driver->jobs[i] = (struct evd_scheduled_job){.job = jobs[i], .hand = {.driver = driver, .is_background = true}};
 }
 
 struct evd_driver *evd_driver_open(const struct evd_driver_options *options) {
@@ -314,6 +406,7 @@ struct evd_driver *evd_driver_open(const struct evd_driver_options *options) {
     if (driver == NULL) abort();
     driver->options = *options;
     driver->listing.hand.driver = driver;
+    schedule_jobs(driver);
     (void)pthread_mutex_init(&driver->mutex, NULL);
     evd_condition_init(&driver->changed);
     if (options->has_thread && pthread_create(&driver->thread, NULL, thread_main, driver) != 0) abort();
@@ -333,6 +426,7 @@ void evd_driver_figures(struct evd_driver *driver, struct evd_driver_figures *re
     for (const struct evd_running *each = driver->first; each != NULL; each = each->next) {
         figures.open++;
         figures.stuck += each->is_stuck;
+        figures.stalled += each->is_stalled;
     }
     figures.in_hand = driver->in_hand;
     figures.steps = driver->steps;
@@ -365,5 +459,6 @@ void evd_driver_close(struct evd_driver *driver) {
     }
     (void)pthread_cond_destroy(&driver->changed);
     (void)pthread_mutex_destroy(&driver->mutex);
+    free(driver->jobs);
     free(driver);
 }

@@ -18,6 +18,7 @@ struct evd_open_page {
     size_t count;
     struct evd_open_entry {
         evd_uuid project, operation;
+        bool lease_expired;
     } entries[EVD_OPEN_PAGE];
 };
 
@@ -28,8 +29,10 @@ struct evd_hand {
     struct evd_driver *driver;
     struct evd_call call;
     struct evd_arena arena;
-    bool busy;     /* it is run, or parked, or was not taken up yet */
-    bool answered; /* and can be taken up */
+    bool busy;          /* it is run, or parked, or was not taken up yet */
+    bool answered;      /* and can be taken up */
+    bool is_background; /* see struct evd_call */
+    uint64_t turn;      /* when it was last run */
     unsigned pauses;
     int64_t due_ms; /* not before */
 };
@@ -40,10 +43,9 @@ enum evd_running_need { EVD_RUNNING_NEEDS_TAKE_OVER, EVD_RUNNING_NEEDS_LOOK, EVD
 struct evd_running {
     struct evd_hand hand;
     struct evd_driven driven;
-    const struct evd_operation_plan *plan;
     enum evd_running_need need;
     bool is_known; /* its record was seen, so `driven.stand` says something */
-    bool was_taken_over, is_stuck;
+    bool was_taken_over, is_stuck, is_stalled;
     bool may_be_missing; /* nobody knew when it was last looked for; the driver's thread's */
     bool is_expected;    /* nobody knows whether there is such an operation; it comes by comes_by_ms, or never */
     int64_t comes_by_ms;
@@ -51,6 +53,21 @@ struct evd_running {
     struct evd_step step;
     uint64_t last_turn; /* of its project */
     struct evd_running *next;
+};
+
+enum { EVD_PROJECT_BATCH = 100 };
+
+/* One job in the driver's schedule. */
+struct evd_scheduled_job {
+    struct evd_hand hand;
+    const struct evd_job *job;
+    struct evd_job_run run;
+    struct evd_project_batch {
+        evd_uuid ids[EVD_PROJECT_BATCH];
+        size_t count, next;
+        char last_name[EVD_LIMIT_NAME_BYTES]; /* with the last id, the cursor of the next batch */
+        size_t last_name_bytes;
+    } projects;
 };
 
 struct evd_driver {
@@ -64,7 +81,10 @@ struct evd_driver {
         struct evd_hand hand;
         struct evd_open_page page;
         bool over, again, inherits;
-    } listing; /* what was open when the driver was, or when it inherited */
+        bool only_expired; /* a periodic check for operations that nobody drives */
+    } listing;             /* what was open when the driver was, or when it inherited */
+    struct evd_scheduled_job *jobs;
+    size_t job_count;
     size_t in_hand;
     uint64_t steps, pauses;
     bool news; /* something has changed since the thread looked */
@@ -87,5 +107,15 @@ void evd_hand_pause(struct evd_hand *hand);
 /** Run what the operation needs now, and take up the answer. True: it is to leave the list. */
 void evd_running_begin(struct evd_running *running);
 bool evd_running_settle(struct evd_running *running);
+
+/** The same two for a job. */
+void evd_job_begin(struct evd_scheduled_job *scheduled);
+void evd_job_settle(struct evd_scheduled_job *scheduled);
+
+/** The `next` of every phased plan. */
+void evd_phase_next(struct evd_driven *driven, struct evd_step *ret_step);
+
+/** Extend an operation's lease when half of it is used. Does nothing for NULL or an operation without a lease. */
+void evd_lease_renew(struct evd_call *call, const struct evd_open_operation *open);
 
 #endif

@@ -22,6 +22,7 @@ void evd_hand_run(struct evd_hand *hand, const struct evd_command *command, stru
                                    .caller = caller,
                                    .command_id = command_id,
                                    .request = request,
+                                   .is_background = hand->is_background,
                                    .deadline_ms = now_ms(hand->driver) + EVD_LIMIT_DEADLINE_MS,
                                    .done = evd_hand_done,
                                    .owner = hand};
@@ -31,6 +32,9 @@ void evd_hand_run(struct evd_hand *hand, const struct evd_command *command, stru
 }
 
 void evd_hand_free(struct evd_hand *hand) {
+    /* A job or a step may begin an operation. If its commit's fate is unknown, the lease check finds it later. */
+    if (hand->call.outcome.code == EVD_OK && !evd_uuid_is_nil(hand->call.made))
+        evd_driver_poke(hand->driver, hand->call.ids.project, hand->call.made);
     evd_arena_done(&hand->call.attempt_arena);
     evd_arena_done(&hand->arena);
 }
@@ -55,7 +59,8 @@ static bool plan_step(struct evd_running *running) {
     running->driven.arena.escape = &escape;
     volatile bool planned = false;
     if (setjmp(escape) == 0) {
-        running->plan->next(&running->driven, &running->step);
+        const struct evd_operation_plan *plan = running->driven.plan;
+        (plan->phases != NULL ? evd_phase_next : plan->next)(&running->driven, &running->step);
         planned = true;
     }
     running->driven.arena.escape = NULL;
@@ -112,8 +117,9 @@ static bool take_note(struct evd_running *running) {
     running->is_known = true;
     running->driven.stand = *seen;
     if (seen->status != EVD_OPERATION_RUNNING) return true;
-    running->plan = plan_of(running->hand.driver, seen->kind);
-    if (running->plan == NULL) return get_stuck(running, EVD_OK);
+    running->hand.is_background = seen->requested_at == 0;
+    running->driven.plan = plan_of(running->hand.driver, seen->kind);
+    if (running->driven.plan == NULL) return get_stuck(running, EVD_OK);
     if (running->need == EVD_RUNNING_NEEDS_TAKE_OVER) EVD_CRASH_POINT(TAKEN_OVER);
     running->was_taken_over = running->need == EVD_RUNNING_NEEDS_TAKE_OVER;
     if (is_new && observer->begun != NULL) observer->begun(observer->self, &running->driven, running->was_taken_over);
@@ -123,7 +129,7 @@ static bool take_note(struct evd_running *running) {
 
 static bool go_on(struct evd_running *running) {
     running->hand.pauses = 0;
-    running->hand.due_ms = 0;
+    running->hand.due_ms = running->step.pause_ms > 0 ? now_ms(running->hand.driver) + running->step.pause_ms : 0;
     if (running->need != EVD_RUNNING_NEEDS_STEP) return take_note(running);
     EVD_CRASH_POINT(STEP_ANSWERED);
     running->driven.stopped_by = EVD_OK;

@@ -12,6 +12,8 @@ struct evd_operation_stand evd_operation_stand_of(const struct evd_operation *op
                                         .phase = (enum evd_operation_phase)operation->phase.value,
                                         .requested_by = operation->requested_by,
                                         .undoes = operation->undoes,
+                                        .scope = operation->scope,
+                                        .stalls_at = operation->stalls_at,
                                         .requested_at = operation->requested_at,
                                         .generation = operation->generation,
                                         .batch_count = operation->batch_count,
@@ -28,11 +30,14 @@ struct evd_outcome evd_step_refuse_moved(const struct evd_call *call, const stru
     struct evd_operation_stand now = evd_operation_stand_of(operation);
     bool same = now.generation == made_for->generation && now.status == EVD_OPERATION_RUNNING &&
                 now.phase == made_for->phase && now.next_batch == made_for->next_batch;
-    return evd_outcome_of(same ? EVD_OK : EVD_STALE_BASE);
+    if (!same) return evd_outcome_of(EVD_STALE_BASE);
+    bool is_cancelled = !evd_uuid_is_nil(operation->cancelled_by) && !call->command->of_service;
+    return evd_outcome_of(is_cancelled ? EVD_CANCELLED : EVD_OK);
 }
 
 struct one_operation {
     const struct evd_operation *operation;
+    const struct evd_open_operation *open;
 };
 
 static void one_read(struct evd_call *call) {
@@ -60,12 +65,19 @@ const struct evd_command evd_command_look_at_operation = {
     .derive = look_derive,
 };
 
+static void take_over_read(struct evd_call *call) {
+    struct one_operation *state = EVD_CALL_STATE(call, one_operation);
+    EVD_WANT(call, OPERATION, call->ids.operation, &state->operation);
+    EVD_WANT(call, OPEN_OPERATION, call->ids.operation, &state->open);
+}
+
 /* Whoever drove it before finds another generation, and lets go. */
 static void take_over_derive(struct evd_call *call) {
     const struct one_operation *state = call->state;
     struct evd_operation *operation = EVD_CHANGE(call, operation, state->operation);
     if (operation->status.value == EVD_OPERATION_RUNNING) {
         operation->generation++;
+        evd_lease_renew(call, state->open);
         EVD_REPLACE_RECORD(call, operation, operation);
     }
     evd_step_of(call)->after = evd_operation_stand_of(operation);
@@ -76,7 +88,7 @@ const struct evd_command evd_command_take_over_operation = {
     .commit = EVD_COMMIT_SWAP,
     .scope = EVD_WRITES_OPERATION,
     .of_service = true,
-    .read = one_read,
+    .read = take_over_read,
     .refuse = one_refuse,
     .derive = take_over_derive,
 };
@@ -103,9 +115,11 @@ static void list_derive(struct evd_call *call) {
     const struct list_open *state = call->state;
     struct evd_open_page *page = call->request;
     page->count = state->count;
-    for (size_t i = 0; i < state->count; i++)
-        page->entries[i] =
-            (struct evd_open_entry){.project = state->found[i]->project, .operation = state->found[i]->operation};
+    for (size_t i = 0; i < state->count; i++) {
+        const struct evd_open_operation *open = state->found[i];
+        bool expired = open->lease_expires_at != 0 && open->lease_expires_at <= call->now_ms;
+        page->entries[i] = (struct evd_open_entry){open->project, open->operation, expired};
+    }
 }
 
 const struct evd_command evd_command_list_open_operations = {

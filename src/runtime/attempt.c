@@ -321,6 +321,7 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
     jmp_buf escape;
     evd_arena_reset(&call->attempt_arena);
     call->replayed = call->takes_nothing_away = false;
+    if (call->command->commit != EVD_COMMIT_OPERATION) call->made = evd_uuid_nil();
     call->now_ms = evd_clock_wall_ms(runtime->options.clock);
     call->place = fleet == NULL ? 0 : fleet->place(fleet->self);
     call->attempt_arena.escape = &escape;

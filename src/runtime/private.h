@@ -101,7 +101,8 @@ void evd_conformance_check(struct evd_call *call);
 #define EVD_CALL_CRASH_POINT(call, id)                                                                                 \
     do {                                                                                                               \
         const struct evd_command *passing = (call)->command;                                                           \
-        if (passing->commit != EVD_COMMIT_READ && passing->scope != EVD_WRITES_INSTANCES) EVD_CRASH_POINT(id);         \
+        if (passing->commit != EVD_COMMIT_READ && passing->scope != EVD_WRITES_INSTANCES && !(call)->is_background)    \
+            EVD_CRASH_POINT(id);                                                                                       \
     } while (0)
 
 #endif

@@ -128,7 +128,7 @@ static bool is_drained(struct evd_runtime *runtime, struct evd_call *call) {
 static void tell_begun(const struct evd_runtime *runtime, const struct evd_call *call) {
     const struct evd_runtime_observer *observer = &runtime->options.observer;
     enum evd_outcome_code code = call->outcome.code;
-    if (call->command->commit != EVD_COMMIT_OPERATION) return;
+    if (evd_uuid_is_nil(call->made) || call->command->of_service) return; /* the driver sees its own calls */
     if (code == EVD_OK && observer->began != NULL) observer->began(observer->self, call->ids.project, call->made);
     if (code == EVD_OUTCOME_UNKNOWN && observer->may_have_begun != NULL)
         observer->may_have_begun(observer->self, call->ids.project, call->made);

@@ -2,9 +2,11 @@
  * Driver: moves the operations of all projects, step by step, until each is settled.
  *
  * When it is opened it takes over every operation that is still running, whoever drove it before; after that it is
- * told of new ones, and of the end of other processes. Operations of one project go one after another, in the order
+ * told of new ones, and of the end of other processes. Imports of one project go one after another, in the order
  * they were asked for; those of different projects take turns, a step each. A step is run on the driver's thread as a
  * call of the runtime; while it is parked, other projects go on.
+ *
+ * Phased operations (phase.h) and jobs (job.h) do not queue: their steps alternate with all others.
  *
  *   a step succeeded                      the next one
  *   refused, but may succeed later        the same step again, with a growing pause, for as long as it takes
@@ -19,6 +21,7 @@
 #ifndef EVIDENCED_OPERATION_DRIVER_H
 #define EVIDENCED_OPERATION_DRIVER_H
 
+#include "evidenced/operation/job.h"
 #include "evidenced/operation/plan.h"
 
 struct evd_clock;
@@ -34,6 +37,8 @@ struct evd_driver_observer {
     void (*settled)(void *self, const struct evd_driven *driven);
     void (*stuck)(void *self, const struct evd_driven *driven, const struct evd_command *command,
                   enum evd_outcome_code code);
+    void (*stalled)(void *self, const struct evd_driven *driven); /* once, when it passes its time limit */
+    void (*job_failed)(void *self, const struct evd_call *call);
 };
 
 struct evd_driver_options {
@@ -42,7 +47,8 @@ struct evd_driver_options {
     struct evd_operations *operations; /* told of each that is settled; NULL: nobody */
     const struct evd_operation_plan *const *plans;
     size_t plan_count;
-    bool has_thread; /* false: tests run it by evd_driver_step */
+    const struct evd_job *const *jobs; /* ends with NULL. NULL: no jobs, and no check for expired leases */
+    bool has_thread;                   /* false: tests run it by evd_driver_step */
     struct evd_driver_observer observer;
 };
 
@@ -69,6 +75,7 @@ void evd_driver_stop(struct evd_driver *driver);
 struct evd_driver_figures {
     size_t open;     /* operations that are not settled */
     size_t stuck;    /* of them */
+    size_t stalled;  /* of them, past their time limit */
     size_t in_hand;  /* steps that are running or parked */
     uint64_t steps;  /* that took effect */
     uint64_t pauses; /* after a refusal that may pass */

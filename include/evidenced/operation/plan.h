@@ -13,16 +13,17 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/runtime/call.h"
 
-/* Where an operation stands, as its record says, but for `awaited`. */
+/* Where an operation stands, as its record says, but for `awaited` and `drained`. */
 struct evd_operation_stand {
     enum evd_operation_kind kind; /* 0: of a kind this version does not know */
     enum evd_operation_status status;
     enum evd_operation_phase phase;
-    evd_uuid requested_by, undoes;
-    int64_t requested_at, generation;
+    evd_uuid requested_by, undoes, scope;
+    int64_t requested_at, generation, stalls_at;
     int64_t batch_count, next_batch, row_count, refused;
     int64_t awaited; /* 0, or the next_batch it stands at: all that began before it did has ended, as this driver saw */
     bool dry_run, skip_refused;
+    bool drained; /* this driver has finished the drain of the current phase */
 };
 
 struct evd_operation_stand evd_operation_stand_of(const struct evd_operation *operation);
@@ -30,6 +31,7 @@ struct evd_operation_stand evd_operation_stand_of(const struct evd_operation *op
 /* An operation that is being driven. The driver's; a plan changes `memory` and what is in `arena` only. */
 struct evd_driven {
     evd_uuid project, operation;
+    const struct evd_operation_plan *plan;
     struct evd_operation_stand stand; /* as the last step left it */
     enum evd_outcome_code stopped_by; /* what its last step was refused with, for good: the next one ends it */
     void *memory;                     /* in `arena`; NULL at first, and after another driver took over */
@@ -41,6 +43,7 @@ struct evd_step {
     const struct evd_command *command;
     const char *name; /* with `number` the step's identity within the operation */
     uint64_t number, batch;
+    int64_t pause_ms; /* set by derive: wait this long before the next step */
     struct evd_driven *driven;
     struct evd_operation_stand after; /* set by derive: where the operation stands when the step has taken effect */
 };
@@ -53,6 +56,13 @@ struct evd_operation_plan {
      * May take memory from driven->arena, and be left by a jump out of it.
      */
     void (*next)(struct evd_driven *driven, struct evd_step *ret_step);
+
+    /* Instead of `next`: see phase.h. Stored operations hold an index into these lists, so only append to them. */
+    const struct evd_phase *phases;
+    const struct evd_phase *rollback; /* run after a failure or a cancel; NULL: nothing to undo */
+    const struct evd_type *state;     /* NULL: none */
+    enum evd_capability needs;        /* of the requester, during cancellable phases */
+    int64_t time_limit_ms;            /* then it is reported as stalled; 0: the default */
 };
 
 /** The step this call is. */
@@ -62,7 +72,7 @@ static inline struct evd_step *evd_step_of(const struct evd_call *call) {
 
 /**
  * Is the record still where the step was made for: same generation, running, same phase and batch? EVD_OK, NotFound,
- * or StaleBase; the driver then looks again.
+ * or StaleBase; the driver then looks again. Cancelled for a step on the requester's behalf after CancelOperation.
  */
 struct evd_outcome evd_step_refuse_moved(const struct evd_call *call, const struct evd_operation *operation);
 

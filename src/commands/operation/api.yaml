@@ -11,8 +11,38 @@ operations:
       How far it is, and what came of it. While it runs the answer carries `Retry-After`. Of a dry run the counts say what
       would become of the rows.
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: import, status: running, phase: applying, progress: {done: 1000, total: 1200}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: true, source: "Embase, 2026-03-01", counts: {rows: 1200, added: 990, matched: 8, refused: 2, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  CancelOperation:
+    tag: Imports
+    summary: Cancel an operation
+    description: |
+      The operation rolls back and ends as `refused` with the refusal `Cancelled`. A cancelled import removes the studies it
+      added; a cancelled undo stops where it is. After a change has taken effect the response is `AlreadyDecided`.
+    response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, version: 4}
+
+outcomes:
+  NotReady:
+    means: The stage stays Active.
+    when: As the `refusal` of a stage completion that found unfinished work.
+    do: Resolve what the operation's `result.blockers` lists, then complete the stage again.
+  PreviewDigestChanged:
+    means: Nothing was published.
+    when: The draft changed after the preview, or a session was started or changed its state or version.
+    do: Preview again and confirm the new impact, or publish without a preview.
+  AlreadyDecided:
+    means: Nothing was changed.
+    when: A change request was already approved or rejected, or an operation can no longer be cancelled.
+    do: Read it again to see the decision.
+  Cancelled:
+    means: The operation was stopped before it finished.
+    when: As the `refusal` of an operation that was cancelled, or whose fence expired or was released.
+    do: Start it again if it is still wanted.
 
 types:
+  operation_result:
+    description: What an operation other than an import has done so far.
+    members:
+      changed: Records that its sweeps rewrote.
+      deferred: Records that the latest pass had to skip, such as locked studies. They are tried again.
   operation_counts:
     description: What became of the rows so far; of a dry run, what would.
     members: {rows: Rows of the file.}
@@ -24,5 +54,8 @@ types:
     description: Long work, how far it is, and what came of it.
     members:
       kind: What it does.
+      scopeId: The form, profile or stage that it changes.
+      cancelledBy: Who asked to cancel it.
+      result: Left out for imports.
       status: Is it under way, or how did it end?
       undoes: The import it undoes; null for an import.

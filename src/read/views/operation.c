@@ -7,6 +7,10 @@
 
 /* Rows of the file that were dealt with; of an undo, studies. */
 static struct evd_operation_progress progress_of(const struct evd_operation *operation) {
+    if (operation->stalls_at != 0) { /* phased: the total is not always known in advance */
+        int64_t total = operation->row_count > operation->visited ? operation->row_count : operation->visited;
+        return (struct evd_operation_progress){.done = operation->visited, .total = total};
+    }
     bool is_import = operation->kind.value == EVD_OPERATION_IMPORT;
     struct evd_operation_progress progress = {.total = operation->row_count};
     if (operation->status.value != EVD_OPERATION_RUNNING)
@@ -20,10 +24,14 @@ static struct evd_operation_progress progress_of(const struct evd_operation *ope
 }
 
 struct evd_operation_view evd_operation_view_of(struct evd_call *call, const struct evd_operation *operation) {
+    bool is_stalled = operation->finished_at == 0 && operation->stalls_at != 0 && call->now_ms >= operation->stalls_at;
     struct evd_operation_view view = {.id = operation->base.id,
                                       .kind = operation->kind,
                                       .status = operation->status,
-                                      .phase = operation->phase,
+                                      .phase = is_stalled ? evd_name_of(EVD_PHASE_STALLED) : operation->phase,
+                                      .scope = operation->scope,
+                                      .result = operation->result,
+                                      .cancelled_by = operation->cancelled_by,
                                       .requested_by = operation->requested_by,
                                       .requested_at = operation->requested_at,
                                       .finished_at = operation->finished_at,

@@ -16,23 +16,46 @@ static evd_uuid id(unsigned number) {
     return uuid;
 }
 
+#define POLICY(n, rule, overrides)                                                                                     \
+    { .seq = (n), .completed.value = (rule), .overrides_earlier = (overrides) }
+
 /* Standing: the strictest policy wins, unless a later one overrides what came before. */
 static const struct {
     int64_t pinned, published;
-    struct evd_policy_view policies[3];
+    struct evd_version_policy policies[3];
     size_t count;
     enum evd_standing expected;
 } standings[] = {
     {2, 2, {{0}}, 0, EVD_STANDING_QUALIFYING},
     {1, 2, {{0}}, 0, EVD_STANDING_PINNED_OLDER_COUNTED},
-    {1, 2, {{2, EVD_NEEDS_UPDATING, false}}, 1, EVD_STANDING_NEEDS_UPDATING},
-    {1, 2, {{2, EVD_NOT_COUNTED, false}}, 1, EVD_STANDING_PINNED_OLDER_NOT_COUNTED},
-    {1, 3, {{2, EVD_NOT_COUNTED, false}, {3, EVD_NEEDS_UPDATING, false}}, 2, EVD_STANDING_PINNED_OLDER_NOT_COUNTED},
-    {1, 3, {{2, EVD_NOT_COUNTED, false}, {3, EVD_NEEDS_UPDATING, true}}, 2, EVD_STANDING_NEEDS_UPDATING},
-    {1, 3, {{2, EVD_NOT_COUNTED, false}, {3, EVD_KEEP_COUNTED, true}}, 2, EVD_STANDING_PINNED_OLDER_COUNTED},
-    {1, 3, {{2, EVD_NEEDS_UPDATING, true}, {3, EVD_NOT_COUNTED, false}}, 2, EVD_STANDING_PINNED_OLDER_NOT_COUNTED},
-    {2, 3, {{2, EVD_NOT_COUNTED, false}, {3, EVD_KEEP_COUNTED, false}}, 2, EVD_STANDING_PINNED_OLDER_COUNTED},
-    {1, 2, {{2, EVD_KEEP_COUNTED, false}, {3, EVD_NOT_COUNTED, false}}, 2, EVD_STANDING_PINNED_OLDER_COUNTED},
+    {1, 2, {POLICY(2, EVD_NEEDS_UPDATING, false)}, 1, EVD_STANDING_NEEDS_UPDATING},
+    {1, 2, {POLICY(2, EVD_NOT_COUNTED, false)}, 1, EVD_STANDING_PINNED_OLDER_NOT_COUNTED},
+    {1,
+     3,
+     {POLICY(2, EVD_NOT_COUNTED, false), POLICY(3, EVD_NEEDS_UPDATING, false)},
+     2,
+     EVD_STANDING_PINNED_OLDER_NOT_COUNTED},
+    {1, 3, {POLICY(2, EVD_NOT_COUNTED, false), POLICY(3, EVD_NEEDS_UPDATING, true)}, 2, EVD_STANDING_NEEDS_UPDATING},
+    {1,
+     3,
+     {POLICY(2, EVD_NOT_COUNTED, false), POLICY(3, EVD_KEEP_COUNTED, true)},
+     2,
+     EVD_STANDING_PINNED_OLDER_COUNTED},
+    {1,
+     3,
+     {POLICY(2, EVD_NEEDS_UPDATING, true), POLICY(3, EVD_NOT_COUNTED, false)},
+     2,
+     EVD_STANDING_PINNED_OLDER_NOT_COUNTED},
+    {2,
+     3,
+     {POLICY(2, EVD_NOT_COUNTED, false), POLICY(3, EVD_KEEP_COUNTED, false)},
+     2,
+     EVD_STANDING_PINNED_OLDER_COUNTED},
+    {1,
+     2,
+     {POLICY(2, EVD_KEEP_COUNTED, false), POLICY(3, EVD_NOT_COUNTED, false)},
+     2,
+     EVD_STANDING_PINNED_OLDER_COUNTED},
 };
 
 START_TEST(the_strictest_policy_wins_unless_a_later_one_overrides) {
