@@ -18,12 +18,16 @@ operations:
     description: With the settings in force.
     response: {id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, name: Extraction, version: 1, status: Active, settingsVersion: 1, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, sessionTimeoutMinutes: 120, suspendedGraceMinutes: 120}
 
+members:
+  requiresInclude: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+  maxUnfinishedStudies: "How many unfinished studies one reviewer may hold in the stage. 0 or left out: no limit."
+
 types:
   create_stage_request:
     description: A stage and its first settings.
-    members: {formId: "The form reviewers fill in here, not published yet. Left out: none."}
+    members: {formId: "The form reviewers fill in here, not published yet. Left out: none.", profileId: The screening profile that reviewers decide by here.}
   stage_page:
     description: One page of stages.
   stage_view:
     description: A stage with the settings in force.
-    members: {formId: "The form reviewers fill in here; null: none."}
+    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here.}

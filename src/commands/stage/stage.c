@@ -56,6 +56,9 @@ static void create_derive(struct evd_call *call) {
     settings->stage = stage->base.id;
     settings->seq = stage->settings_seq;
     settings->form = request->form;
+    settings->profile = request->profile;
+    settings->requires_include = request->requires_include;
+    settings->max_unfinished = request->max_unfinished;
     settings->session_timeout_minutes =
         request->session_timeout_minutes == 0 ? DEFAULT_TIMEOUT_MINUTES : request->session_timeout_minutes;
     settings->suspended_grace_minutes =

@@ -12,6 +12,9 @@ static struct evd_stage_view view_of(const struct evd_stage *stage, const struct
                                   .settings_seq = stage->settings_seq};
     if (settings == NULL) return view;
     view.form = settings->form;
+    view.profile = settings->profile;
+    view.requires_include = settings->requires_include;
+    view.max_unfinished = settings->max_unfinished;
     view.session_timeout_minutes = settings->session_timeout_minutes;
     view.suspended_grace_minutes = settings->suspended_grace_minutes;
     return view;
