@@ -94,8 +94,9 @@ static void expect(evd_uuid id, const char *member, const char *value) {
 static enum evd_outcome_code cancel(evd_uuid id, unsigned key) {
     struct evd_ids ids = {.project = house.project, .operation = id};
     struct reply reply = ask(&house, &evd_command_cancel_operation, ids, house.admin, command_id(key), NULL);
+    enum evd_outcome_code code = reply.code;
     reply_done(&reply);
-    return reply.code;
+    return code;
 }
 
 START_TEST(a_sweep_resumes_at_its_cursor_under_each_new_driver) {
