@@ -304,7 +304,7 @@ types:
 
 enums:
   operation_kind: "`import` brings studies in, `importUndo` takes those of an import away again."
-  operation_phase: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`: adding studies; `undoing`: taking them away; `settled`: over."
+  operation_phase: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`: adding studies; `undoing`: taking them away; `draining`: waiting for commands in flight; `verifying`: checking that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and still trying; `settled`: over."
   operation_status: "`running`, `succeeded`, or `refused`: nothing of it holds but what `stayed`."
   draft_event_kind: "What was done to a draft besides typing: taken over by another tab, emptied, released by an administrator; a kept copy adopted or thrown away."
   exposure_class: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`); something (`informed`); it was not always said (`unknown`)."

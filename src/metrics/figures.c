@@ -22,6 +22,7 @@
     X(EXCHANGES, "evidenced_http_in_flight", "Requests that are not answered yet.")                                    \
     X(CONNECTIONS, "evidenced_http_connections", "Connections of clients.")                                            \
     X(OPERATIONS, "evidenced_operations_open", "Operations that are not settled.")                                     \
+    X(OPERATIONS_STALLED, "evidenced_operations_stalled", "Open operations that are past their time limit.")           \
     X(OPERATIONS_STUCK, "evidenced_operations_stuck", "Of them, those that only a start or an operator moves again.")  \
     X(INSTANCES, "evidenced_instances", "Instances that write to this one's store, itself included.")                  \
     X(MAY_WRITE, "evidenced_may_write", "Do the other instances let this one write?")                                  \
@@ -125,6 +126,7 @@ static double read_driver(struct evd_driver *driver, enum source source) {
     if (driver == NULL) return 0;
     evd_driver_figures(driver, &now);
     if (source == SOURCE_OPERATIONS) return (double)now.open;
+    if (source == SOURCE_OPERATIONS_STALLED) return (double)now.stalled;
     if (source == SOURCE_OPERATIONS_STUCK) return (double)now.stuck;
     return (double)(source == SOURCE_STEPS ? now.steps : now.pauses);
 }
@@ -165,6 +167,7 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_MESSAGES:
     case SOURCE_WAITED: return read_store(atomic_load(&figures->store), source);
     case SOURCE_OPERATIONS:
+    case SOURCE_OPERATIONS_STALLED:
     case SOURCE_OPERATIONS_STUCK:
     case SOURCE_STEPS:
     case SOURCE_STEP_PAUSES: return read_driver(atomic_load(&figures->driver), source);

@@ -46,6 +46,7 @@
 #define EVD_LIMIT_OPTIONS         500
 #define EVD_LIMIT_QUESTION_DEPTH  10
 #define EVD_LIMIT_BOUND_STAGES    32
+#define EVD_LIMIT_POLICIES        500 /* publications of one form or profile after its first */
 #define EVD_LIMIT_CAPACITY        100
 #define EVD_LIMIT_PROJECT_MEMBERS 2000
 #define EVD_LIMIT_ID_BYTES        100 /* a question's or option's id */

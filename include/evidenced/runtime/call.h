@@ -74,7 +74,9 @@ struct evd_call {
     struct evd_ids ids;
     evd_uuid caller, command_id;
     bool may_create_projects;
-    bool is_operator; /* the control socket's; see struct evd_command */
+    bool is_operator;   /* the control socket's; see struct evd_command */
+    bool is_background; /* a job or a hidden operation: passes no crash points */
+    bool approved;      /* runs as an approved change request, so a Completed stage does not refuse it */
     struct evd_text body;
     enum evd_media media; /* of the body */
     struct evd_page page;

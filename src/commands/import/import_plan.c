@@ -150,7 +150,7 @@ static void import_next(struct evd_driven *driven, struct evd_step *step) {
         set(step, &evd_command_stop_import, "stopping", 0, 0);
         return;
     }
-    switch (stand->phase) {
+    switch ((int)stand->phase) {
     case EVD_PHASE_JUDGING: judge(driven, step); return;
     case EVD_PHASE_REPORTING: report(driven, step); return;
     case EVD_PHASE_APPLYING:
@@ -161,9 +161,7 @@ static void import_next(struct evd_driven *driven, struct evd_step *step) {
         forget(driven);
         undo_batch(stand, &evd_command_take_back_batch, step);
         return;
-    case EVD_NONE_OF_operation_phase:
-    case EVD_PHASE_SETTLED:
-    case EVD_END_OF_operation_phase: break;
+    default: break; /* phases of other kinds */
     }
     assert(!"a running import has a phase");
 }
@@ -176,11 +174,5 @@ static void undo_next(struct evd_driven *driven, struct evd_step *step) {
         undo_batch(stand, &evd_command_undo_import_batch, step);
 }
 
-static const struct evd_operation_plan import_plan = {.kind = EVD_OPERATION_IMPORT, .next = import_next};
-static const struct evd_operation_plan undo_plan = {.kind = EVD_OPERATION_IMPORT_UNDO, .next = undo_next};
-
-const struct evd_operation_plan *const *evd_operation_plans(size_t *ret_count) {
-    static const struct evd_operation_plan *const plans[] = {&import_plan, &undo_plan};
-    *ret_count = sizeof plans / sizeof plans[0];
-    return plans;
-}
+const struct evd_operation_plan evd_plan_import = {.kind = EVD_OPERATION_IMPORT, .next = import_next};
+const struct evd_operation_plan evd_plan_import_undo = {.kind = EVD_OPERATION_IMPORT_UNDO, .next = undo_next};
