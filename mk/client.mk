@@ -2,7 +2,7 @@
 # of every answer.
 
 CLIENT      = $(BUILD)/http
-CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/support/*.ts)
+CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/support/*.ts tests/http/upgrade/*.ts tests/http/upgrade/*/*.ts)
 
 CHECK_STAGES += api check-client
 
@@ -23,7 +23,7 @@ $(CLIENT)/tsconfig.json: mk/client.mk
 
 $(CLIENT)/compiled: $(CLIENT)/tsconfig.json $(CLIENT)/api.d.ts tests/http/tsconfig.json $(CLIENT_SRCS)
 	@echo '  TSC tests/http'
-	@rm -f $(CLIENT)/*.js $(CLIENT)/support/*.js
+	@rm -rf $(CLIENT)/upgrade $(CLIENT)/*.js $(CLIENT)/support/*.js
 	@$(NODE_MODULES)/.bin/tsc $(TSC_FLAGS) -p $(CLIENT)/tsconfig.json
 	@touch $@
 

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/store/audit.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -199,6 +200,12 @@ void evd_reader_fetch(struct evd_call *call) {
         reads->slot_count = 0;
     }
     if (!reads->admitted) evd_attempt_admit(call);
+}
+
+void evd_reader_audit_indexes(struct evd_call *call, struct evd_index_audit *audit) {
+    assert(call->reads->admitted);
+    struct evd_store_result result = evd_txn_audit_indexes(call->reads->txn, call->ids.project, audit);
+    if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
 }
 
 void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *ret_records, size_t *ret_count) {

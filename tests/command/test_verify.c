@@ -8,6 +8,7 @@
 
 #include "evidenced/domain/pins.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/store/adapter.h"
 
 static struct house house;
 static struct evd_arena arena;
@@ -199,8 +200,37 @@ START_TEST(each_kind_of_damage_is_found_where_it_is_and_told_without_answers_or_
 END_TEST
 
 /* Every kind of check is among them: none that cannot fail. */
+START_TEST(missing_and_stale_index_entries_are_found) {
+    begin();
+    if (house.store->adapter->txn_audit_indexes == NULL) {
+        (void)puts("skipped: this store keeps no index entries of its own");
+        end();
+        return;
+    }
+    const struct evd_catalogue *catalogue = house.store->catalogue;
+    struct evd_catalogue unindexed = *catalogue;
+    unindexed.index_count = 0;
+    house.store->catalogue = &unindexed;
+    struct evd_study *moved = BEHIND_READ(&house, study, studies[1], &arena);
+    moved->random_key ^= 1;
+    BEHIND_REPLACE(&house, study, moved);
+    behind_lose(&house, EVD_IN_FORM_SESSION_VERSION, other);
+    house.store->catalogue = catalogue;
+    struct streamed streamed = verify(PAGE);
+    json_t *lines = lines_of(&streamed);
+    ck_assert_ptr_nonnull(strstr(streamed.bytes, "index studies\",\"found\":\"a missing entry"));
+    ck_assert_ptr_nonnull(strstr(streamed.bytes, "index versions_of_study\",\"found\":\"a stale entry"));
+    ck_assert_int_eq(summed(lines, "findings"),
+                     count_findings(lines, "index", "study") + count_findings(lines, "index", "formSessionVersion"));
+    json_decref(lines);
+    streamed_done(&streamed);
+    end();
+}
+END_TEST
+
 START_TEST(every_check_has_a_damage_that_it_finds) {
     for (int check = 1; check < (int)evd_names_integrity_check.count; check++) {
+        if (check == EVD_CHECK_INDEX) continue; /* tested above: only the embedded store can have this damage */
         size_t count = 0;
         for (size_t i = 0; i < damages_count; i++)
             count += strcmp(damages[i].check, evd_names_integrity_check.names[check]) == 0;
@@ -259,5 +289,5 @@ END_TEST
 EVD_TEST_MAIN("commands: verification", nothing_is_found_in_a_healthy_project,
               nothing_is_found_whatever_reviewers_have_done, nothing_is_found_in_a_project_with_nothing_in_it,
               each_kind_of_damage_is_found_where_it_is_and_told_without_answers_or_names,
-              every_check_has_a_damage_that_it_finds, more_findings_than_are_shown_are_counted,
-              administrators_and_the_operator_may_verify_and_nobody_else)
+              missing_and_stale_index_entries_are_found, every_check_has_a_damage_that_it_finds,
+              more_findings_than_are_shown_are_counted, administrators_and_the_operator_may_verify_and_nobody_else)

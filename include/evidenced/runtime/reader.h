@@ -42,6 +42,11 @@ struct evd_scan {
  * index's collection. */
 void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *ret_records, size_t *ret_count);
 
+struct evd_index_audit;
+
+/** Compares the next page of the project's indexes with its records; see store/audit.h. */
+void evd_reader_audit_indexes(struct evd_call *call, struct evd_index_audit *audit);
+
 /** Was this record read in this attempt (and existed)? */
 bool evd_reader_has(const struct evd_call *call, evd_collection in, evd_uuid id);
 

@@ -9,6 +9,7 @@
 #define EVIDENCED_SRC_READ_VERIFY_H
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/store/audit.h"
 #include "read/support.h"
 
 /* Where in its index a part is. */
@@ -23,6 +24,8 @@ struct evd_verify_place {
 struct evd_verification {
     size_t part;
     struct evd_verify_place place;
+    struct evd_index_audit audit;
+    bool indexes_differ;
     struct evd_verification_summary sum;
     int64_t form_seq; /* versions of the form that comes next that were looked at */
     evd_uuid last_study;
@@ -38,6 +41,8 @@ struct evd_verify_part {
 extern const struct evd_verify_part evd_verify_forms, evd_verify_stages, evd_verify_studies, evd_verify_identities,
     evd_verify_sessions, evd_verify_drafts, evd_verify_versions, evd_verify_exposures, evd_verify_operations,
     evd_verify_open_operations;
+
+extern const struct evd_verify_part evd_verify_indexes;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

@@ -47,7 +47,7 @@ export class Caller {
       method: request.method, headers: request.headers, ...(text === undefined ? {} : { body: text }),
     });
     const answer = await answerOf(response);
-    checkAnswer(operation, answer);
+    if (!this.#daemon.released) checkAnswer(operation, answer);
     return new Response(response.status === 304 ? null : answer.text, { status: response.status, headers: response.headers });
   }
 
@@ -61,7 +61,7 @@ export class Caller {
     if (body !== undefined) headers['Content-Type'] = 'application/json';
     const response = await fetch(this.#daemon.api + path, { method, headers: { ...headers, ...raw.headers }, ...(body === undefined ? {} : { body: body as string }) }); // bytes too: their types differ between Node and the browser
     const answer = await answerOf(response);
-    if (method !== 'HEAD' && method !== 'OPTIONS') checkAnswer(operationOf(method, path), answer);
+    if (method !== 'HEAD' && method !== 'OPTIONS' && !this.#daemon.released) checkAnswer(operationOf(method, path), answer);
     const json: any = /[/+]json/.test(answer.headers.get('content-type') ?? '') && answer.text !== '' ? JSON.parse(answer.text) : undefined;
     return { ...answer, json, problem: json };
   }
@@ -106,7 +106,7 @@ export function asOperator(daemon: Daemon, method: string, path: string, body?: 
         const named = Object.entries(response.headers).map(([name, value]) => [name, String(value)] as [string, string]);
         const answer = { status: response.statusCode!, headers: new Headers(named), text: answered };
         try {
-          checkAnswer(operationOf(method, path), answer);
+          if (!daemon.released) checkAnswer(operationOf(method, path), answer);
           const json: any = answered === '' ? undefined : JSON.parse(answered);
           resolve({ ...answer, json, problem: json });
         } catch (error) {

@@ -43,9 +43,9 @@ class Run {
   #tail: string[] = []; // the last lines of its log
   told = false; // to end
 
-  constructor(flags: string[], environment: Record<string, string>) {
+  constructor(directory: string, flags: string[], environment: Record<string, string>) {
     const own = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('EVIDENCED_')));
-    this.child = spawn(join(programs, 'evidenced'), flags, { stdio: ['ignore', 'ignore', 'pipe'], env: { ...own, ...environment } });
+    this.child = spawn(join(directory, 'evidenced'), flags, { stdio: ['ignore', 'ignore', 'pipe'], env: { ...own, ...environment } });
     alive.add(this.child);
     const lines = createInterface({ input: this.child.stderr! });
     lines.on('line', line => this.#read(line));
@@ -81,6 +81,8 @@ export class Daemon {
   #run: Run | undefined;
   api = '';
   admin = '';
+  /** Whether it runs the previous release, from RELEASED_BIN. Takes effect at the next start. */
+  released = false;
 
   private constructor(options: Record<string, string>) {
     directories.add(this.#directory);
@@ -93,8 +95,9 @@ export class Daemon {
   }
 
   /** A fresh one that listens. Options as the daemon's flags, without the dashes. */
-  static async start(options: Record<string, string> = {}, environment: Record<string, string> = {}): Promise<Daemon> {
+  static async start(options: Record<string, string> = {}, environment: Record<string, string> = {}, released = false): Promise<Daemon> {
     const daemon = new Daemon(options);
+    daemon.released = released;
     await daemon.restart(environment);
     return daemon;
   }
@@ -107,7 +110,7 @@ export class Daemon {
   /** Run again on the same data, on other ports. */
   async restart(environment: Record<string, string> = {}): Promise<void> {
     const flags = Object.entries(this.#options).flatMap(([name, value]) => [`--${name}`, value]);
-    const run = new Run(flags, environment);
+    const run = new Run(this.released ? process.env['RELEASED_BIN']! : programs, flags, environment);
     run.told = environment['EVIDENCED_CRASH_AT'] !== undefined;
     this.#run = run;
     const { api_port: apiPort, admin_port: adminPort } = await run.logged('listening');

@@ -1,0 +1,87 @@
+// Data written by the previous release stays readable and writable.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { asOperator, newKey } from '../support/caller.js';
+import { Review } from '../support/review.js';
+import { onMongoDB, startReleased, stop, upgrade, verified } from '../support/upgrade.js';
+
+/** Objects may have gained members. Everything else must be equal. */
+function assertContains(actual: any, expected: any, where: string): void {
+  if (expected === null || typeof expected !== 'object') return assert.equal(actual, expected, `${where}: ${actual}, was ${expected}`);
+  if (Array.isArray(expected)) assert.equal(actual?.length, expected.length, `${where}.length`);
+  for (const name of Object.keys(expected)) {
+    if (name !== 'leaseExpiresAt') assertContains(actual?.[name], expected[name], `${where}.${name}`); // depends on the time
+  }
+}
+
+test('reads, exports, receipts and unfinished work survive the upgrade', async context => {
+  const daemon = await startReleased(context);
+  const review = await Review.ready(daemon, 200);
+  const ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  const { tab, ids } = await review.worked(ada);
+  const key = newKey();
+  const complete = () => ben.post(`${review.session()}/complete`, review.body({ randomised: false, remarks: 'Åse, "µg"' }), key);
+  const receipt = await complete();
+  assert.equal(receipt.status, 200, receipt.text);
+  const identified = [{ title: 'A trial of aspirin', doi: '10.5555/aspirin' }];
+  await review.addStudies(identified);
+  const paths = [
+    '', '/members', '/forms', '/forms/{form}', '/forms/{form}/versions/{version}', '/stages', '/studies',
+    '/studies?stage={stage}&state=inProgress', '/studies/{study}', '/studies/{study}/history', '/operations',
+    '/operations/{operation}/rows', '/sessions/{session}', '/sessions/{session}/versions',
+    '/forms/{form}/exports/answers.csv', '/forms/{form}/exports/answers.ndjson',
+  ];
+  const readAll = async () => {
+    const bodies: Record<string, unknown> = {};
+    for (const path of paths) {
+      const response = await review.admin.get(review.filled(review.path + path, ids));
+      assert.equal(response.status, 200, `${path}: ${response.text}`);
+      bodies[path] = response.json ?? response.text;
+    }
+    const draft = await ada.get(tab.at), copy = await ada.get(`${tab.at}/conflicts/${ids['copy']}`);
+    assert.deepEqual([draft.status, copy.status], [200, 200]);
+    return { ...bodies, draft: draft.json.content, copy: copy.json };
+  };
+  const before = await readAll();
+
+  await upgrade(daemon);
+
+  assertContains(await readAll(), before, '');
+  assert.equal((await complete()).text, receipt.text);
+  await review.addStudies(identified); // a duplicate: the count below must not include it
+  await tab.put({ randomised: false });
+  const finished = await ada.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion: tab.base, draft: tab.named }));
+  assert.equal(finished.json.versionSeq, 2, finished.text);
+  assertContains(await verified(review), { studies: 202, sessions: 2, versions: 3 }, 'verification');
+});
+
+if (!onMongoDB) {
+  test('the store of a killed release is upgraded, and the release then refuses to open it', async context => {
+    const daemon = await startReleased(context);
+    const review = await Review.ready(daemon, 200);
+    await daemon.kill();
+    daemon.released = false;
+    await Promise.all([daemon.restart(), daemon.logged('index-built')]);
+    assert.equal((await verified(review))['studies'], 200);
+    await stop(daemon);
+    daemon.released = true;
+    await assert.rejects(daemon.restart(), /written by a newer version/);
+  });
+
+  test('this build restores a backup made by the release', async context => {
+    const daemon = await startReleased(context);
+    const review = await Review.ready(daemon, 3);
+    const data = dirname(daemon.control), directory = join(data, 'backup');
+    assert.equal((await asOperator(daemon, 'POST', '/v1/operator/backup', { directory })).status, 200);
+    await review.addStudies([{ title: 'Added after the backup' }]);
+    await stop(daemon);
+    rmSync(join(data, 'store'), { recursive: true });
+    execFileSync(join(process.env['EVIDENCED_BIN']!, 'evidencectl'), ['restore', directory, '--data', data], { env: {} });
+    daemon.released = false;
+    await daemon.restart();
+    assert.equal((await verified(review))['studies'], 3);
+  });
+}

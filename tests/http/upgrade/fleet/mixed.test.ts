@@ -1,0 +1,52 @@
+// This build and the previous release on one MongoDB database.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { Review } from '../../support/review.js';
+import { newDatabase, startReleased, stop, verified } from '../../support/upgrade.js';
+
+const releasedLevel = 1;
+const writerFloor = Number(/EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1]);
+
+function mongodb(database: string, command: object): any {
+  const tool = join(process.env['EVIDENCED_BIN']!, 'tests/support/mongodb');
+  return JSON.parse(execFileSync(tool, ['run', database, JSON.stringify(command)], { encoding: 'utf8' }));
+}
+
+test('a Study that the release replaces keeps the fields it does not know', async context => {
+  const database = newDatabase();
+  const review = await Review.ready(await startReleased(context, database));
+  const reviewer = await review.member('reviewer');
+  const study = () => mongodb(database, { find: 'study' }).cursor.firstBatch[0];
+  const newer = { text: 'Åse', list: [1, { nested: true }] };
+  mongodb(database, { update: 'study', updates: [{ q: {}, u: { $set: { newer } } }], writeConcern: { w: 'majority' } });
+  const { version } = study();
+  assert.equal((await reviewer.post(`${review.session()}/save`, review.body({ participants: 1 }))).status, 200);
+  assert.equal(study().version, version + 1);
+  assert.deepEqual(study().newer, newer);
+});
+
+test('a rolling upgrade keeps every Save and respects the writer floor', async context => {
+  const released = await startReleased(context);
+  const review = await Review.ready(released);
+  const ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  const current = await released.beside();
+  context.after(() => current.done());
+  const path = `${review.session()}/save`, body = review.body({ participants: 1 });
+
+  const saved = await ada.post(path, body);
+  assert.equal(saved.status, 200, saved.text);
+  for (const caller of [ada, ben, review.admin]) caller.moveTo(current);
+  assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
+
+  if (writerFloor > releasedLevel) {
+    assert.equal((await ben.refused('Refused', 'POST', path, { body }))['reason'], 'writerFloor');
+    await Promise.all([current.logged('instance-serving'), stop(released)]);
+    await Promise.all([released.restart(), released.logged('instance-too-old')]);
+    assert.equal((await fetch(`${released.admin}/readyz`)).status, 503);
+  }
+  assert.equal((await ben.post(path, body)).status, 200);
+  assert.equal((await verified(review))['versions'], 2);
+});
