@@ -113,7 +113,8 @@ struct evd_edge_reply *evd_edge_refuse(struct evd_edge_request *request, enum ev
 enum { TRUSTED_BODY_BYTES = 64 * 1024 };
 
 static struct evd_edge_reply *refuse_room(struct evd_edge_request *request) {
-    return request->exchange->content_length <= TRUSTED_BODY_BYTES ? NULL : evd_edge_refuse_token(request);
+    bool is_small = !request->exchange->is_chunked && request->exchange->content_length <= TRUSTED_BODY_BYTES;
+    return is_small ? NULL : evd_edge_refuse_token(request);
 }
 
 static struct evd_edge_reply *take_token(struct evd_edge_request *request, struct evd_text header) {
@@ -163,15 +164,6 @@ static const struct evd_command *take_command(struct evd_edge_request *request, 
     return request->call.command = route->commands[wanted];
 }
 
-/* What has no length of its own ends with the connection for an old client, and AF_UNIX has no reset to tell it that
- * something is missing. */
-static struct evd_edge_reply *refuse_stream(struct evd_edge_request *request) {
-    const struct evd_http_exchange *exchange = request->exchange;
-    bool ambiguous = request->call.command->streamed && exchange->is_old && request->door == EVD_DOOR_CONTROL;
-    if (!ambiguous) return NULL;
-    return evd_edge_refuse(request, EVD_NOT_IMPLEMENTED, EVD_TEXT("Here this answer needs HTTP/1.1."));
-}
-
 static struct evd_edge_reply *look_at(struct evd_edge_request *request) {
     struct evd_edge *edge = request->edge;
     struct evd_http_exchange *exchange = request->exchange;
@@ -190,7 +182,6 @@ static struct evd_edge_reply *look_at(struct evd_edge_request *request) {
     if (take_command(request, &route) == NULL) return refuse_method(request, route.allow);
     struct evd_edge_reply *refusal = evd_edge_refuse_stranger(request);
     if (refusal == NULL) refusal = evd_edge_refuse_body(request);
-    if (refusal == NULL) refusal = refuse_stream(request);
     if (refusal == NULL) refusal = refuse_room(request);
     if (refusal == NULL && atomic_load(&edge->runtime) == NULL)
         refusal = evd_edge_refuse(request, EVD_STORE_IS_UNAVAILABLE, EVD_TEXT("This instance is still starting."));
@@ -242,11 +233,12 @@ static void on_refuse(void *self, struct evd_http_exchange *exchange, unsigned s
     if (request == NULL) request = request_new(self, exchange);
     struct evd_outcome outcome = {.code = evd_problem_of_status(status), .detail = evd_text_from(what)};
     if (status == 503 && atomic_load(&request->edge->draining)) outcome.code = EVD_DRAINING;
-    if (status == 507) status = 0; /* the outcome's own */
+    if (request->is_cut) outcome = request->call.outcome; /* a buffered stream failed before any of it was sent */
+    if (status == 507 || request->is_cut) status = 0;     /* the outcome's own */
     struct evd_edge_reply *reply = evd_edge_problem(request, &outcome, status);
     *ret_answer = reply->response;
     request->body_bytes = ret_answer->body.size_bytes;
-    evd_edge_note(request);
+    if (!request->is_noted) evd_edge_note(request);
 }
 
 static void on_ended(void *self, struct evd_http_exchange *exchange, bool sent) {

@@ -51,7 +51,7 @@ static bool is_taken(struct evd_edge_request *request, bool is_reference_file) {
 }
 
 static struct evd_edge_reply *refuse(struct evd_edge_request *request, bool is_reference_file) {
-    if (evd_http_exchange_header(request->exchange, "Content-Length").bytes == NULL)
+    if (!request->exchange->is_chunked && evd_http_exchange_header(request->exchange, "Content-Length").bytes == NULL)
         return evd_edge_problem_of(request, EVD_LENGTH_REQUIRED);
     return is_taken(request, is_reference_file) ? NULL : evd_edge_problem_of(request, EVD_UNSUPPORTED_MEDIA_TYPE);
 }

@@ -73,7 +73,7 @@ static struct evd_edge_reply *verify(struct evd_edge_request *request, struct ev
     evd_uuid from = evd_network_client(peer);
     enum evd_token_refusal refusal;
     if (!exempt && !evd_limiter_has(edge->addresses, &stranger, from, now_us))
-        return too_busy(request, EVD_TEXT("Too many wrong tokens came from this address; please try again shortly."));
+        return too_busy(request, EVD_TEXT("Too many invalid tokens came from this address; please try again shortly."));
     if (evd_keyring_verify(edge->options.keyring, request->token, now_ms, ret_identity, &refusal)) return NULL;
     if (refusal == EVD_TOKEN_NO_MEMORY) return evd_edge_problem_of(request, EVD_OUT_OF_MEMORY);
     if (!exempt) (void)evd_limiter_spend(edge->addresses, &stranger, from, now_us);
@@ -123,8 +123,9 @@ static struct evd_edge_reply *admit(struct evd_edge_request *request) {
                               evd_clock_monotonic_us(edge->options.clock), &request->held)) {
     case EVD_ADMITTED: return NULL;
     case EVD_TOO_MANY_IN_FLIGHT:
-        return too_busy(request, EVD_TEXT("You have too many calls in flight; please try again shortly."));
-    case EVD_TOO_FAST: return too_busy(request, EVD_TEXT("You are calling too often; please try again shortly."));
+        return too_busy(request, EVD_TEXT("You have too many concurrent requests; please try again shortly."));
+    case EVD_TOO_FAST:
+        return too_busy(request, EVD_TEXT("You have exceeded the request rate limit; please try again shortly."));
     }
     abort();
 }
@@ -184,6 +185,7 @@ void evd_edge_submit(struct evd_edge_request *request) {
     call->arena = &request->exchange->arena;
     evd_arena_init(&call->attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     call->body = request->exchange->body;
+    call->body_is_mapped = request->exchange->body_is_mapped;
     call->deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + edge->options.deadline_ms;
     call->done = on_done;
     call->owner = request;

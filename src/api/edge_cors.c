@@ -20,7 +20,10 @@ static bool is_allowed(struct evd_edge *edge, struct evd_text origin) {
 void evd_edge_cors(const struct evd_edge_request *request, struct evd_edge_reply *reply) {
     if (request->door != EVD_DOOR_API) return;
     struct evd_text origin = evd_http_exchange_header(request->exchange, "Origin");
-    evd_edge_reply_header(reply, "Vary", EVD_TEXT("Origin"));
+    /* A browser's cache is shared by everyone who signs in on it. */
+    bool is_cacheable =
+        request->call.command != NULL && request->call.command->immutable && reply->response.status < 400;
+    evd_edge_reply_header(reply, "Vary", is_cacheable ? EVD_TEXT("Origin, Authorization") : EVD_TEXT("Origin"));
     if (!is_allowed(request->edge, origin)) return;
     evd_edge_reply_header(reply, "Access-Control-Allow-Origin", origin);
     evd_edge_reply_header(reply, "Access-Control-Expose-Headers", EVD_TEXT(EXPOSED_HEADERS));

@@ -24,11 +24,11 @@
 #define BACKUP_ALLOW "POST, OPTIONS"
 
 static struct evd_edge_reply *refuse_head(struct evd_edge_request *request) {
-    static const struct evd_text alone = EVD_TEXT_INIT("Only the operator, who sends no token, may have backups made.");
+    static const struct evd_text alone = EVD_TEXT_INIT("Only the operator can create backups: send no token.");
     struct evd_edge_reply *refusal = evd_edge_refuse_stranger(request);
     struct evd_outcome refused = evd_refused(EVD_REASON_PERMISSION, alone);
-    struct evd_outcome elsewhere = evd_refused(
-        EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("MongoDB keeps the records; mongodump --oplog makes a backup of them."));
+    struct evd_outcome elsewhere =
+        evd_refused(EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("The store is MongoDB; back it up with mongodump --oplog."));
     if (refusal != NULL) return refusal;
     if (request->token.size_bytes > 0) return evd_edge_problem(request, &refused, 0);
     if (atomic_load(&request->edge->runtime) == NULL)
@@ -80,12 +80,12 @@ static const char *parent_of(struct evd_arena *arena, struct evd_text directory)
 static struct evd_edge_reply *refuse_directory(struct evd_edge_request *request, struct evd_text directory) {
     struct stat there;
     if (directory.size_bytes == 0 || directory.bytes[0] != '/')
-        return refuse_place(request, EVD_TEXT("The directory must be named by its absolute path."));
+        return refuse_place(request, EVD_TEXT("The directory must be an absolute path."));
     if (lstat(directory.bytes, &there) == 0)
-        return refuse_place(request, EVD_TEXT("The directory exists already; a backup is made in a new one."));
+        return refuse_place(request, EVD_TEXT("The directory already exists; a backup needs a new directory."));
     if (errno != ENOENT) return refuse_place(request, evd_text_from(strerrordesc_np(errno)));
     if (access(parent_of(&request->exchange->arena, directory), W_OK | X_OK) == 0) return NULL;
-    return refuse_place(request, EVD_TEXT("The directory cannot be made: the one it is to be in is not there, or the "
+    return refuse_place(request, EVD_TEXT("The directory cannot be created: its parent does not exist, or the "
                                           "service may not write to it."));
 }
 
@@ -158,7 +158,7 @@ static void make_backup(struct backup *backup) {
 }
 
 static struct evd_edge_reply *one_at_a_time(struct evd_edge_request *request) {
-    return evd_edge_refuse(request, EVD_BUSY, EVD_TEXT("A backup is being made already."));
+    return evd_edge_refuse(request, EVD_BUSY, EVD_TEXT("A backup is already in progress."));
 }
 
 static void answer(struct backup *backup, bool within) {

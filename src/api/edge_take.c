@@ -51,16 +51,27 @@ static struct evd_edge_reply *take_condition(struct evd_edge_request *request, c
     if (header.bytes == NULL) return NULL;
     if (evd_http_exchange_header_count(request->exchange, name) > 1)
         return refuse_condition(request, name, "is given more than once");
-    if (header.size_bytes > EVD_LIMIT_CONDITION_BYTES) return refuse_condition(request, name, "is too long");
+    if (header.size_bytes > EVD_LIMIT_CONDITION_BYTES)
+        return refuse_condition(
+            request, name,
+            evd_text_print(&request->exchange->arena, "exceeds the limit of %d bytes", (int)EVD_LIMIT_CONDITION_BYTES)
+                .bytes);
     if (!evd_text_is_utf8(header)) return refuse_condition(request, name, "is not UTF-8");
     *ret_condition = evd_text_trim(header);
     return NULL;
+}
+
+/* A compressing proxy turns "1" into W/"1". Our tags number versions, not bytes, so both name the same version. */
+static struct evd_text strong_etag(struct evd_text tag) {
+    bool is_weak = evd_text_starts_with(tag, EVD_TEXT("W/\"")) && memchr(tag.bytes, ',', tag.size_bytes) == NULL;
+    return is_weak ? (struct evd_text){tag.bytes + 2, tag.size_bytes - 2} : tag;
 }
 
 static struct evd_edge_reply *take_conditions(struct evd_edge_request *request) {
     struct evd_conditions *conditions = &request->call.conditions;
     if (!request->call.command->conditional) return NULL;
     struct evd_edge_reply *refusal = take_condition(request, "If-Match", &conditions->if_match);
+    conditions->if_match = strong_etag(conditions->if_match);
     return refusal != NULL ? refusal : take_condition(request, "If-None-Match", &conditions->if_none_match);
 }
 

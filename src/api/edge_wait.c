@@ -171,6 +171,7 @@ void evd_edge_operation_done(struct evd_edge_request *request) {
         evd_edge_leave_with(request, evd_edge_call_reply);
         return;
     }
+    request->call.body_is_mapped = false;
     evd_http_exchange_forget_body(request->exchange);
     request->look_task.run = run_look;
     request->waiter.project = request->call.ids.project;

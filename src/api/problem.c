@@ -106,11 +106,12 @@ static const char *what_to_do(const struct evd_outcome_entry *entry, enum evd_ou
         return "Wait as long as `Retry-After` says and send the same request again, with the same `Idempotency-Key`.";
     if (entry->retryable) return "Wait as long as `Retry-After` says and send the request again.";
     if (entry->status == 409)
-        return "Sending the same request again gives the same answer. Look at `detail` and the members beside it, load "
+        return "Sending the same request again gives the same response. Look at `detail` and the members beside it, "
+               "load "
                "what changed, and let the person decide; then send a new request with a new `Idempotency-Key`.";
     if (entry->status == 401) return "Obtain a new token and send the request again.";
     if (code == EVD_STORE_IS_CORRUPT) return "Tell the operator, with the request id.";
-    return "Correct the request; sending the same one again gives the same answer.";
+    return "Correct the request; sending the same one again gives the same response.";
 }
 
 void evd_problem_page(enum evd_outcome_code code, struct evd_buffer *buffer) {

@@ -96,7 +96,7 @@ static EVP_PKEY *key_from_numbers(const BIGNUM *modulus, const BIGNUM *exponent)
 }
 
 static const char *numbers_fault(const BIGNUM *modulus, const BIGNUM *exponent) {
-    if (modulus == NULL || exponent == NULL) return "could not be read for want of memory";
+    if (modulus == NULL || exponent == NULL) return "could not be read: out of memory";
     if (BN_num_bits(modulus) < RSA_LEAST_BITS) return "is an RSA key of fewer than 2048 bits";
     if (BN_num_bits(modulus) > RSA_MOST_BITS) return "is an RSA key of more than 8192 bits";
     if (!BN_is_odd(modulus)) return "is an RSA key with an even modulus";
@@ -117,7 +117,7 @@ static EVP_PKEY *rsa_new(const json_t *member, const char **ret_why) {
     if (fault == NULL) key = key_from_numbers(modulus, exponent);
     BN_free(modulus);
     BN_free(exponent);
-    if (key == NULL) *ret_why = fault != NULL ? fault : "is an RSA key that OpenSSL does not take";
+    if (key == NULL) *ret_why = fault != NULL ? fault : "is an RSA key that OpenSSL rejects";
     return key;
 }
 
@@ -181,12 +181,12 @@ enum evd_jwk_reading evd_jwk_init(const json_t *member, struct evd_jwk *ret_key,
     struct evd_text id_text = evd_strict_json_text(id);
     if (!json_is_object(member)) return refused(ret_why, "is not an object");
     if (!json_is_string(json_object_get(member, "kty"))) return refused(ret_why, "has no \"kty\"");
-    if (is_private(member)) return refused(ret_why, "is a private key, which no key set may hold: replace it");
+    if (is_private(member)) return refused(ret_why, "is a private key: remove it and rotate the key");
     if (member_is(member, "kty", "oct")) return EVD_JWK_SKIPPED;
     if (!is_for_signatures(member)) return EVD_JWK_SKIPPED;
     if (!find_algorithm(member, &key.algorithm)) return EVD_JWK_SKIPPED;
     if (id != NULL && (id_text.size_bytes == 0 || id_text.size_bytes > EVD_JWK_ID_BYTES))
-        return refused(ret_why, "has a \"kid\" that is not a text of 1 to 255 bytes");
+        return refused(ret_why, "has a \"kid\" that is not a string of 1 to 255 bytes");
     key.id_size_bytes = id_text.size_bytes;
     if (id_text.size_bytes > 0) memcpy(key.id, id_text.bytes, id_text.size_bytes);
     key.key = key_new(member, key.algorithm, ret_why);

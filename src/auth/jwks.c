@@ -50,7 +50,7 @@ static bool keys_read(struct evd_jwks *jwks, const json_t *set, char ret_error[E
     for (size_t i = 0; i < json_array_size(keys); i++)
         if (!key_add(jwks, json_array_get(keys, i), i + 1, ret_error)) return false;
     if (jwks->count == 0)
-        return failed(ret_error, "The key set has no key that checks RS256, ES256 or EdDSA signatures.");
+        return failed(ret_error, "The key set has no key that verifies RS256, ES256 or EdDSA signatures.");
     if (!all_can_be_named(jwks))
         return failed(ret_error, "The key set has several keys, and one of them has no \"kid\".");
     return true;
@@ -67,8 +67,8 @@ struct evd_jwks *evd_jwks_new(struct evd_text json, char ret_error[ERROR_BYTES])
     if (jwks != NULL) parsed = evd_strict_json_object(json, MOST_DEPTH, MOST_VALUES, &set);
     if (jwks == NULL || parsed != EVD_STRICT_JSON_OK) {
         bool no_memory = jwks == NULL || parsed == EVD_STRICT_JSON_NO_MEMORY;
-        (void)failed(ret_error, no_memory ? "There is no memory to read the key set."
-                                          : "The key set is not a JSON object, or has a member twice.");
+        (void)failed(ret_error, no_memory ? "Out of memory while reading the key set."
+                                          : "The key set is not a JSON object, or has a duplicate member.");
         free(jwks);
         return NULL;
     }

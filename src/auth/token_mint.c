@@ -88,8 +88,9 @@ static bool write_all(int file, const char *bytes, size_t size_bytes) {
 /* A new file, whole and synced, or none. */
 static bool file_create(const char *path, mode_t mode, const char *text, char ret_error[ERROR_BYTES]) {
     int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, mode);
-    if (file < 0 && errno == EEXIST) return failed(ret_error, "The file %s is there already; it is kept.", path);
-    if (file < 0) return failed(ret_error, "The file %s cannot be made: %m.", path);
+    if (file < 0 && errno == EEXIST)
+        return failed(ret_error, "The file %s already exists and was not overwritten.", path);
+    if (file < 0) return failed(ret_error, "The file %s cannot be created: %m.", path);
     bool wrote = write_all(file, text, strlen(text));
     int fault = errno;
     if (close(file) != 0 && wrote) {
@@ -107,7 +108,7 @@ static bool private_create(const struct evd_mint_key *key, const char *path, cha
     char half_text[HALF_TEXT_BYTES + 1], text[512];
     size_t size_bytes = sizeof half;
     if (EVP_PKEY_get_raw_private_key(key->pair, half, &size_bytes) != 1)
-        return failed(ret_error, "OpenSSL does not give the new key out.");
+        return failed(ret_error, "OpenSSL cannot export the new key.");
     (void)evd_base64url_encode(half, sizeof half, half_text);
     (void)snprintf(text, sizeof text,
                    "{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"alg\":\"EdDSA\",\"use\":\"sig\",\"kid\":\"%s\",\"x\":\"%s\","
@@ -131,7 +132,7 @@ static bool public_create(const struct evd_mint_key *key, const char *path, char
 
 bool evd_mint_key_create(const char *path_private, const char *path_jwks, char ret_error[ERROR_BYTES]) {
     struct evd_mint_key *key = key_new(EVP_PKEY_Q_keygen(NULL, NULL, "ED25519"));
-    if (key == NULL) return failed(ret_error, "OpenSSL cannot make an Ed25519 key.");
+    if (key == NULL) return failed(ret_error, "OpenSSL cannot generate an Ed25519 key.");
     bool made = private_create(key, path_private, ret_error);
     if (made && !public_create(key, path_jwks, ret_error)) {
         (void)unlink(path_private); /* made just now, of use to nobody */
@@ -151,11 +152,11 @@ static bool file_read(const char *path, char text[KEY_FILE_BYTES], size_t *ret_s
     if (fstat(file, &status) != 0 || !S_ISREG(status.st_mode))
         fault = "is not a file";
     else if ((status.st_mode & S_IRWXO) != 0)
-        fault = "may be read or written by anybody; take that right away first";
+        fault = "is accessible to other users; run chmod 600 on it";
     else if (status.st_size >= KEY_FILE_BYTES)
         fault = "is too large for a key";
     else if ((size = pread(file, text, KEY_FILE_BYTES, 0)) != status.st_size)
-        fault = "cannot be read whole";
+        fault = "cannot be read completely";
     (void)close(file);
     if (fault != NULL) return failed(ret_error, "The key %s %s.", path, fault);
     *ret_size_bytes = (size_t)size;
@@ -215,7 +216,7 @@ static bool claims_fault(const struct evd_mint_claims *claims, char ret_error[ER
             return !failed(ret_error, "The %s is not UTF-8 text.", texts[i].name);
     }
     if (claims->life_seconds < 1 || claims->life_seconds > EVD_MINT_LIFE_SECONDS)
-        return !failed(ret_error, "A token lives 1 second to %d days.", EVD_MINT_LIFE_SECONDS / 86400);
+        return !failed(ret_error, "A token's lifetime must be 1 second to %d days.", EVD_MINT_LIFE_SECONDS / 86400);
     return false;
 }
 
@@ -253,14 +254,15 @@ bool evd_mint_token(const struct evd_mint_key *key, const struct evd_mint_claims
     if (claims_fault(claims, ret_error)) return false;
     size_t payload_bytes = payload_print(claims, payload);
     int header_bytes = snprintf(header, sizeof header, "{\"alg\":\"EdDSA\",\"typ\":\"JWT\",\"kid\":\"%s\"}", key->id);
-    if (payload_bytes == 0) return failed(ret_error, "The claims do not fit into one token.");
+    if (payload_bytes == 0) return failed(ret_error, "The claims exceed the token size limit of 8 KiB.");
     size_t size_bytes = evd_base64url_encode(header, (size_t)header_bytes, token);
     token[size_bytes++] = '.';
     size_bytes += evd_base64url_encode(payload, payload_bytes, token + size_bytes);
     if (!sign(key, token, size_bytes, signature)) return failed(ret_error, "OpenSSL cannot sign with this key.");
     token[size_bytes++] = '.';
     size_bytes += evd_base64url_encode(signature, sizeof signature, token + size_bytes);
-    if (size_bytes > EVD_LIMIT_TOKEN_BYTES) return failed(ret_error, "The claims do not fit into one token.");
+    if (size_bytes > EVD_LIMIT_TOKEN_BYTES)
+        return failed(ret_error, "The claims exceed the token size limit of 8 KiB.");
     memcpy(ret_token, token, size_bytes + 1);
     return true;
 }

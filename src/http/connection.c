@@ -27,14 +27,12 @@ static void describe_peer(struct evd_http_connection *connection, const struct s
 }
 
 static void begin(struct evd_http_server *server, struct MHD_Connection *mhd, void **context) {
-    const union MHD_ConnectionInfo *fd = MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CONNECTION_FD);
-    const union MHD_ConnectionInfo *address = MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
     struct evd_http_connection *connection = calloc(1, sizeof *connection);
     *context = connection;
     if (connection == NULL) return; /* the first request finds no connection and is dropped */
-    connection->fd = fd->connect_fd;
-    describe_peer(connection, address->client_addr);
-    evd_http_receive_begin(connection);
+    /* Each result is valid only until the next call. */
+    connection->fd = MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
+    describe_peer(connection, MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CLIENT_ADDRESS)->client_addr);
     evd_http_connection_idle(server, connection);
     pthread_mutex_lock(&server->mutex);
     connection->next = server->connections;
@@ -48,7 +46,6 @@ static void begin(struct evd_http_server *server, struct MHD_Connection *mhd, vo
 static void end(struct evd_http_server *server, void **context) {
     struct evd_http_connection *connection = *context;
     if (connection != NULL) {
-        evd_http_receive_end(connection);
         pthread_mutex_lock(&server->mutex);
         *connection->link = connection->next;
         if (connection->next != NULL) connection->next->link = connection->link;
@@ -88,17 +85,11 @@ void evd_http_connection_parked(struct evd_http_connection *connection) {
     set_deadline(connection, INT64_MAX);
 }
 
-void evd_http_connection_streams(struct evd_http_connection *connection, bool ends_by_closing) {
-    atomic_store(&connection->ends_by_closing, ends_by_closing);
+void evd_http_connection_streams(struct evd_http_connection *connection) {
     atomic_store(&connection->streams, true);
 }
 
-/* What has no other end than the connection's would look whole after an orderly one: dissolving the association sends a
- * reset (TCP only). */
-void evd_http_connection_cut(struct evd_http_connection *connection) {
-    static const struct sockaddr nowhere = {.sa_family = AF_UNSPEC};
-    bool looks_whole = atomic_load(&connection->streams) && atomic_load(&connection->ends_by_closing);
-    if (looks_whole) (void)connect(connection->fd, &nowhere, sizeof nowhere);
+void evd_http_connection_cut(const struct evd_http_connection *connection) {
     (void)shutdown(connection->fd, SHUT_RDWR);
 }
 

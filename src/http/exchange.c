@@ -40,24 +40,23 @@ static void keep_target(void *self) {
     exchange->raw = evd_text_copy(&exchange->shown.arena, exchange->raw);
 }
 
-/* The library would split the query into one record of its memory per parameter and, when that runs out, forget that
- * it has answered and hang (measured with 0.9.75: 600 ampersands). `uri` lies in its buffer, which it reads on from
- * after this call: an end right behind the question mark leaves it nothing to split. */
-static void hide_query(const char *uri) {
-    char *mark = strchr(uri, '?');
-    if (mark != NULL && strcmp(MHD_get_version(), "0.9.75") == 0) mark[1] = '\0';
-}
-
-/* The same with cookies, which nobody here reads. The library takes the first header of the name apart, and that is now
- * this one. */
-static void hide_cookies(struct MHD_Connection *mhd) {
-    (void)MHD_set_connection_value_n(mhd, MHD_HEADER_KIND, "Cookie", strlen("Cookie"), "", 0);
+/* libmicrohttpd 0.9.75 stalls when the query parameters exhaust the connection's memory, and no response can be queued
+ * this early. Such a request is far over the limit, so its connection is closed. */
+static bool would_stall_parser(struct evd_text target) {
+    size_t separators = 0;
+    for (size_t i = 0; i < target.size_bytes; i++)
+        separators += target.bytes[i] == '&';
+    return MHD_VERSION < 0x01000000 && separators > 4 * EVD_LIMIT_QUERY_PARAMETERS;
 }
 
 void *evd_http_exchange_begin(void *self, const char *uri, struct MHD_Connection *mhd) {
     struct evd_http_server *server = self;
     const union MHD_ConnectionInfo *info = MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_SOCKET_CONTEXT);
     struct evd_http_connection *connection = info == NULL ? NULL : info->socket_context;
+    if (connection != NULL && would_stall_parser(evd_text_from(uri))) {
+        evd_http_connection_cut(connection);
+        return NULL;
+    }
     struct evd_http_private *exchange = connection == NULL ? NULL : calloc(1, sizeof *exchange);
     if (exchange == NULL) return NULL;
     exchange->connection = connection;
@@ -73,8 +72,7 @@ void *evd_http_exchange_begin(void *self, const char *uri, struct MHD_Connection
     bool kept =
         exchange->raw_bytes <= EVD_TARGET_BYTES && evd_http_within_arena(&exchange->shown.arena, keep_target, exchange);
     if (!kept) exchange->raw = (struct evd_text){NULL, 0};
-    hide_query(uri);
-    hide_cookies(mhd);
+    exchange->body.spool = exchange->buffered.spool = server->options.spool;
     evd_http_connection_moves(server, connection, exchange->arrived_us, 0);
     return exchange;
 }
@@ -111,57 +109,49 @@ static enum MHD_Result answer_now(struct evd_http_private *exchange, const struc
     return evd_http_respond(exchange);
 }
 
-static enum MHD_Result refuse(struct evd_http_private *exchange, struct evd_guard_refusal refusal) {
+static struct evd_http_response render_refusal(struct evd_http_private *exchange, struct evd_guard_refusal refusal) {
     struct asking asking = {.exchange = exchange, .refusal = refusal, .answer = {.status = refusal.status}};
-    if (!evd_http_within_arena(&exchange->shown.arena, ask_refusal, &asking))
-        asking.answer = (struct evd_http_response){.status = refusal.status};
-    return answer_now(exchange, &asking.answer);
+    if (evd_http_within_arena(&exchange->shown.arena, ask_refusal, &asking)) return asking.answer;
+    return (struct evd_http_response){.status = refusal.status};
+}
+
+enum MHD_Result evd_http_exchange_refuse(struct evd_http_private *exchange, struct evd_guard_refusal refusal) {
+    struct evd_http_response response = render_refusal(exchange, refusal);
+    return answer_now(exchange, &response);
 }
 
 /* The head gave the answer. The connection survives when the rest of the request is nothing, or little. */
 static enum MHD_Result answer_from_head(struct evd_http_private *exchange, const struct evd_http_response *answer) {
     bool waits = evd_http_exchange_header(&exchange->shown, "Expect").bytes != NULL;
     size_t rest_bytes = exchange->shown.content_length;
-    if (rest_bytes > EVD_HTTP_DISCARD_BYTES || (rest_bytes > 0 && waits)) return answer_now(exchange, answer);
+    if (exchange->shown.is_chunked || rest_bytes > EVD_HTTP_DISCARD_BYTES || (rest_bytes > 0 && waits))
+        return answer_now(exchange, answer);
     exchange->answer = *answer;
     exchange->shown.status = answer->status;
     exchange->step = EVD_STEP_DISCARD;
     return MHD_YES;
 }
 
-static void take_body_memory(void *self) {
-    struct evd_http_private *exchange = self;
-    exchange->body = evd_arena_alloc(&exchange->shown.arena, exchange->shown.content_length + 1);
-}
-
-static struct evd_guard_refusal spool_body(struct evd_http_private *exchange) {
-    switch (
-        evd_spool_take(exchange->shown.server->options.spool, exchange->shown.content_length + 1, &exchange->spooled)) {
-    case EVD_SPOOL_OK: exchange->body = exchange->spooled.bytes; return EVD_GUARD_PASS;
-    case EVD_SPOOL_BUSY:
-        return (struct evd_guard_refusal){429, "Too many large bodies are on their way; please try again shortly."};
-    case EVD_SPOOL_FULL: break;
-    }
-    return (struct evd_guard_refusal){507, "There is no room on the disk for the body."};
-}
-
-static struct evd_guard_refusal make_room(struct evd_http_private *exchange) {
-    bool large = exchange->shown.content_length > EVD_HTTP_SPOOL_ABOVE_BYTES;
-    if (large && exchange->shown.server->options.spool != NULL) return spool_body(exchange);
-    if (evd_http_within_arena(&exchange->shown.arena, take_body_memory, exchange)) return EVD_GUARD_PASS;
-    return (struct evd_guard_refusal){503, "The server is out of memory."};
+static struct evd_guard_refusal too_large(struct evd_http_private *exchange) {
+    size_t limit = exchange->body_limit_bytes;
+    if (limit == 0) return (struct evd_guard_refusal){413, "This request takes no body: the limit is 0 bytes."};
+    bool in_mib = limit % EVD_MIB == 0;
+    (void)snprintf(exchange->too_large, sizeof exchange->too_large, "The request body exceeds the limit of %zu %s.",
+                   in_mib ? limit / EVD_MIB : limit, in_mib ? "MiB" : "bytes");
+    return (struct evd_guard_refusal){413, exchange->too_large};
 }
 
 static enum MHD_Result show_head(struct evd_http_private *exchange) {
     struct asking asking = {.exchange = exchange};
     struct evd_arena *arena = &exchange->shown.arena;
     if (!evd_http_within_arena(arena, ask_head, &asking))
-        return refuse(exchange, (struct evd_guard_refusal){503, "The server is out of memory."});
+        return evd_http_exchange_refuse(exchange, EVD_GUARD_NO_MEMORY);
     if (asking.answered) return answer_from_head(exchange, &asking.answer);
+    exchange->body_limit_bytes = asking.limit_bytes;
     if (exchange->shown.content_length > asking.limit_bytes)
-        return refuse(exchange, (struct evd_guard_refusal){413, "The body is larger than this request may have."});
-    struct evd_guard_refusal refusal = make_room(exchange);
-    if (refusal.status != 0) return refuse(exchange, refusal);
+        return evd_http_exchange_refuse(exchange, too_large(exchange));
+    struct evd_guard_refusal refusal = evd_http_body_reserve(&exchange->body, exchange->shown.content_length);
+    if (refusal.status != 0) return evd_http_exchange_refuse(exchange, refusal);
     exchange->step = EVD_STEP_BODY;
     return MHD_YES;
 }
@@ -174,7 +164,7 @@ static enum MHD_Result take_head(struct evd_http_server *server, struct evd_http
     struct evd_guard_refusal refusal = evd_http_head_take(exchange, method, version);
     if (refusal.status == 0 && atomic_load(&server->closing))
         refusal = (struct evd_guard_refusal){503, "The server is shutting down."};
-    if (refusal.status != 0) return refuse(exchange, refusal);
+    if (refusal.status != 0) return evd_http_exchange_refuse(exchange, refusal);
     evd_http_connection_moves(server, exchange->connection, exchange->arrived_us, exchange->shown.content_length);
     return show_head(exchange);
 }
@@ -196,26 +186,51 @@ void evd_http_exchange_hand_back(struct evd_http_private *exchange) {
     if (before == EVD_PARKED) MHD_resume_connection(exchange->mhd);
 }
 
+static enum MHD_Result respond_or_buffer(struct evd_http_private *exchange) {
+    bool buffers = exchange->answer.streamed && exchange->shown.is_old && exchange->shown.method != EVD_HTTP_HEAD;
+    if (!buffers) return evd_http_respond(exchange);
+    exchange->step = EVD_STEP_BUFFER;
+    exchange->piece = exchange->answer.body;
+    evd_http_connection_streams(exchange->connection);
+    return evd_http_stream_buffer(exchange);
+}
+
 static enum MHD_Result hand_over(struct evd_http_server *server, struct evd_http_private *exchange) {
     exchange->step = EVD_STEP_ANSWER;
-    exchange->shown.body = (struct evd_text){exchange->body, exchange->body_bytes};
+    exchange->shown.body = (struct evd_text){exchange->body.bytes, exchange->body.size_bytes};
+    exchange->shown.body_is_mapped = exchange->body.spooled.bytes != NULL;
     evd_http_connection_parked(exchange->connection);
     server->options.application.whole(server->options.application.self, &exchange->shown);
-    if (evd_http_exchange_is_answered(exchange)) return evd_http_respond(exchange);
+    if (evd_http_exchange_is_answered(exchange)) return respond_or_buffer(exchange);
     evd_http_exchange_park(exchange);
     return MHD_YES;
+}
+
+/* The library cannot respond in mid-upload. After a refusal the rest is discarded, and earns no more time. */
+static void append_to_body(struct evd_http_server *server, struct evd_http_private *exchange, struct evd_text data) {
+    bool fits = data.size_bytes <= exchange->body_limit_bytes - exchange->body.size_bytes;
+    struct evd_guard_refusal refusal = fits ? evd_http_body_append(&exchange->body, data) : too_large(exchange);
+    if (refusal.status != 0) {
+        evd_http_body_done(&exchange->body);
+        exchange->answer = render_refusal(exchange, refusal);
+        exchange->answer.close = true;
+        exchange->shown.status = exchange->answer.status;
+        exchange->step = EVD_STEP_DISCARD;
+    } else if (exchange->shown.is_chunked) {
+        evd_http_connection_moves(server, exchange->connection, exchange->arrived_us, exchange->body.size_bytes);
+    }
 }
 
 static enum MHD_Result take_piece(struct evd_http_server *server, struct evd_http_private *exchange, const char *piece,
                                   size_t *piece_bytes) {
     bool more = *piece_bytes > 0;
-    if (*piece_bytes > exchange->shown.content_length - exchange->body_bytes) return MHD_NO;
-    if (more && exchange->step == EVD_STEP_BODY) memcpy(exchange->body + exchange->body_bytes, piece, *piece_bytes);
-    exchange->body_bytes += *piece_bytes;
+    if (more && exchange->step == EVD_STEP_BODY)
+        append_to_body(server, exchange, (struct evd_text){piece, *piece_bytes});
     *piece_bytes = 0;
     if (more) return MHD_YES;
-    if (exchange->body_bytes != exchange->shown.content_length) return MHD_NO;
-    return exchange->step == EVD_STEP_BODY ? hand_over(server, exchange) : evd_http_respond(exchange);
+    if (exchange->step == EVD_STEP_DISCARD) return evd_http_respond(exchange);
+    if (!exchange->shown.is_chunked && exchange->body.size_bytes != exchange->shown.content_length) return MHD_NO;
+    return hand_over(server, exchange);
 }
 
 enum MHD_Result evd_http_exchange_proceed(void *self, struct MHD_Connection *mhd, const char *url, const char *method,
@@ -228,7 +243,8 @@ enum MHD_Result evd_http_exchange_proceed(void *self, struct MHD_Connection *mhd
     case EVD_STEP_HEAD: return take_head(self, exchange, method, version);
     case EVD_STEP_BODY:
     case EVD_STEP_DISCARD: return take_piece(self, exchange, piece, piece_bytes);
-    case EVD_STEP_ANSWER: return evd_http_exchange_is_answered(exchange) ? evd_http_respond(exchange) : MHD_YES;
+    case EVD_STEP_ANSWER: return evd_http_exchange_is_answered(exchange) ? respond_or_buffer(exchange) : MHD_YES;
+    case EVD_STEP_BUFFER: return evd_http_exchange_is_answered(exchange) ? evd_http_stream_buffer(exchange) : MHD_YES;
     case EVD_STEP_SENDING: return MHD_YES;
     }
     return MHD_NO;
@@ -245,7 +261,8 @@ void evd_http_exchange_answer(struct evd_http_exchange *shown, const struct evd_
 void evd_http_exchange_forget_body(struct evd_http_exchange *shown) {
     struct evd_http_private *exchange = (struct evd_http_private *)shown;
     shown->body = (struct evd_text){NULL, 0};
-    evd_spool_give_back(shown->server->options.spool, &exchange->spooled);
+    shown->body_is_mapped = false;
+    evd_http_body_done(&exchange->body);
 }
 
 static void uncount(struct evd_http_server *server) {
@@ -264,13 +281,12 @@ void evd_http_exchange_end(void *self, struct MHD_Connection *mhd, void **contex
     if (exchange == NULL) return;
     *context = NULL;
     bool sent = why == MHD_REQUEST_TERMINATED_COMPLETED_OK && exchange->step == EVD_STEP_SENDING;
-    /* The library ends a connection that is idle too long in an orderly way. */
-    if (!sent && exchange->answer.streamed) evd_http_connection_cut(exchange->connection);
     evd_http_connection_idle(server, exchange->connection);
     if (sent && exchange->unread) evd_http_linger(server, exchange->connection->fd);
     if (exchange->counted) server->options.application.ended(server->options.application.self, &exchange->shown, sent);
     bool counted = exchange->counted;
-    evd_spool_give_back(server->options.spool, &exchange->spooled);
+    evd_http_body_done(&exchange->body);
+    evd_http_body_done(&exchange->buffered);
     evd_arena_done(&exchange->shown.arena);
     free(exchange);
     if (counted) uncount(server);

@@ -28,6 +28,43 @@ static size_t count_of(const struct evd_guard_head *head, struct evd_text name, 
     return count;
 }
 
+/* RFC 9110 §5.6.2 */
+static bool is_token(struct evd_text text) {
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        uint8_t byte = (uint8_t)text.bytes[i];
+        if (byte <= ' ' || byte >= 0x7F || strchr("\"(),/:;<=>?@[\\]{}", byte) != NULL) return false;
+    }
+    return text.size_bytes > 0;
+}
+
+static bool has_control_character(struct evd_text text) {
+    for (size_t i = 0; i < text.size_bytes; i++)
+        if (((uint8_t)text.bytes[i] < ' ' && text.bytes[i] != '\t') || text.bytes[i] == 0x7F) return true;
+    return false;
+}
+
+/* libmicrohttpd 0.9.75 appends a folded line to the header's name. */
+static bool is_folded(struct evd_text name, struct evd_text original) {
+    return name.size_bytes > original.size_bytes &&
+           evd_text_equal_ignoring_case((struct evd_text){name.bytes, original.size_bytes}, original);
+}
+
+static struct evd_guard_refusal check_fields(const struct evd_guard_head *head) {
+    _Static_assert(EVD_GUARD_FIELDS == 100 && EVD_GUARD_HEAD_BYTES == 24576, "the messages name the limits");
+    if (head->field_count > EVD_GUARD_FIELDS) return refuse(431, "The request exceeds the limit of 100 headers.");
+    if (head->size_bytes > EVD_GUARD_HEAD_BYTES)
+        return refuse(431, "The request headers exceed the limit of 24576 bytes.");
+    for (size_t i = 0; i < head->field_count; i++) {
+        struct evd_text name = head->fields[i].name;
+        if (!is_token(name) || is_folded(name, EVD_TEXT("Content-Length")) ||
+            is_folded(name, EVD_TEXT("Transfer-Encoding")))
+            return refuse(400, "A request header has an invalid name.");
+        if (has_control_character(head->fields[i].value))
+            return refuse(400, "A request header contains a control character.");
+    }
+    return EVD_GUARD_PASS;
+}
+
 static bool is_host(struct evd_text host) {
     for (size_t i = 0; i < host.size_bytes; i++)
         if ((uint8_t)host.bytes[i] <= ' ' || strchr("/\\@?#,\"<>", host.bytes[i]) != NULL) return false;
@@ -37,9 +74,9 @@ static bool is_host(struct evd_text host) {
 static struct evd_guard_refusal check_host(const struct evd_guard_head *head, bool old_version) {
     struct evd_text host = EVD_TEXT("");
     size_t count = count_of(head, EVD_TEXT("Host"), &host);
-    if (count > 1) return refuse(400, "The request names more than one host.");
-    if (count == 0 && !old_version) return refuse(400, "The request names no host.");
-    if (!is_host(host)) return refuse(400, "The request's host is not well formed.");
+    if (count > 1) return refuse(400, "The request has more than one Host header.");
+    if (count == 0 && !old_version) return refuse(400, "The request has no Host header.");
+    if (!is_host(host)) return refuse(400, "The Host header is malformed.");
     return EVD_GUARD_PASS;
 }
 
@@ -49,15 +86,14 @@ static struct evd_guard_refusal check_framing(const struct evd_guard_head *head,
     size_t lengths = count_of(head, EVD_TEXT("Content-Length"), &length);
     size_t codings = count_of(head, EVD_TEXT("Transfer-Encoding"), &coding);
     uint64_t number;
-    if (lengths > 1) return refuse(400, "The request declares its length more than once.");
-    if (lengths > 0 && codings > 0) return refuse(400, "The request declares both a length and a transfer coding.");
-    if (codings > 1) return refuse(400, "The request declares more than one transfer coding.");
-    if (codings > 0 && old_version) return refuse(400, "HTTP/1.0 has no transfer codings.");
+    if (lengths > 1) return refuse(400, "The request has more than one Content-Length header.");
+    if (lengths > 0 && codings > 0) return refuse(400, "The request has both Content-Length and Transfer-Encoding.");
+    if (codings > 1) return refuse(400, "The request has more than one Transfer-Encoding header.");
+    if (codings > 0 && old_version) return refuse(400, "HTTP/1.0 does not support Transfer-Encoding.");
     if (codings > 0 && !evd_text_equal_ignoring_case(coding, EVD_TEXT("chunked")))
-        return refuse(501, "The request's transfer coding is not implemented.");
-    if (codings > 0) return refuse(411, "A body needs a Content-Length.");
+        return refuse(501, "The only supported Transfer-Encoding is chunked.");
     if (!evd_text_to_u64(length, &number) || number > SIZE_MAX / 2)
-        return refuse(400, "The request's Content-Length is not a usable number.");
+        return refuse(400, "The Content-Length header is not a valid number.");
     *ret_content_length = (size_t)number;
     return EVD_GUARD_PASS;
 }
@@ -75,13 +111,14 @@ struct evd_guard_refusal evd_guard_check(const struct evd_guard_head *head, size
     size_t content_length = 0;
     bool old_version = evd_text_equal(head->version, EVD_TEXT("HTTP/1.0"));
     if (!old_version && !evd_text_equal(head->version, EVD_TEXT("HTTP/1.1")))
-        return refuse(505, "This server speaks HTTP/1.1 and HTTP/1.0.");
-    struct evd_guard_refusal refusal = check_host(head, old_version);
+        return refuse(505, "This server supports only HTTP/1.1 and HTTP/1.0.");
+    struct evd_guard_refusal refusal = check_fields(head);
+    if (refusal.status == 0) refusal = check_host(head, old_version);
     if (refusal.status == 0) refusal = check_framing(head, old_version, &content_length);
     if (refusal.status != 0) return refusal;
     if (evd_guard_method(head->method) == EVD_HTTP_METHOD_OTHER)
         return refuse(501, "This server does not implement the request's method.");
-    if (is_coded(head)) return refuse(415, "A coded body is not accepted: send it as it is.");
+    if (is_coded(head)) return refuse(415, "Content-Encoding is not supported: send the body uncompressed.");
     *ret_content_length = content_length;
     return EVD_GUARD_PASS;
 }

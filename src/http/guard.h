@@ -1,14 +1,19 @@
 /*
  * The guard: what is wrong with a request's head, before anybody believes what it says about its body.
  *
- * Pure: looks at the parsed head only, of which the framing has seen that it is plainly written. Whatever could still
- * be read in two ways is refused.
+ * Pure: validates the head as libmicrohttpd parsed it, and refuses ambiguous framing. SECURITY.md lists the malformed
+ * input that the parser hides.
  */
 #ifndef EVIDENCED_HTTP_GUARD_H
 #define EVIDENCED_HTTP_GUARD_H
 
 #include "evidenced/base/text.h"
 #include "evidenced/http/server.h"
+
+enum {
+    EVD_GUARD_HEAD_BYTES = 24576, /* request line and headers */
+    EVD_GUARD_FIELDS = 100,
+};
 
 struct evd_http_field {
     struct evd_text name, value;
@@ -17,21 +22,22 @@ struct evd_http_field {
 struct evd_guard_head {
     struct evd_text method, version;
     const struct evd_http_field *fields;
-    size_t field_count;
+    size_t field_count, size_bytes;
 };
 
 struct evd_guard_refusal {
     unsigned status;  /* 0: nothing is wrong */
-    const char *what; /* static, a sentence */
+    const char *what; /* a sentence that lives as long as the request */
 };
 
-#define EVD_GUARD_PASS ((struct evd_guard_refusal){0, NULL})
+#define EVD_GUARD_PASS      ((struct evd_guard_refusal){0, NULL})
+#define EVD_GUARD_NO_MEMORY ((struct evd_guard_refusal){503, "The server is out of memory."})
 
 /** EVD_HTTP_METHOD_OTHER for what this server does not implement. Methods are case-sensitive. */
 enum evd_http_method evd_guard_method(struct evd_text name);
 
-/** Version, Host, framing, method, coding; in this order, the first refusal that holds. *ret_content_length is set when
- * it passes: 0 when none was declared. */
+/** Version, header syntax, Host, framing, method, coding; in this order, the first refusal that holds.
+ * *ret_content_length is set when it passes: 0 when none was declared. */
 struct evd_guard_refusal evd_guard_check(const struct evd_guard_head *head, size_t *ret_content_length);
 
 #endif

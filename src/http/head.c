@@ -5,7 +5,7 @@
 
 #include "evidenced/base/arena.h"
 
-enum { MOST_FIELDS = EVD_FRAMING_FIELDS + 1 }; /* and the one that hides the cookies: exchange.c */
+enum { MOST_FIELDS = EVD_GUARD_FIELDS + 1 }; /* one extra, so that the guard sees the excess */
 
 struct taking {
     struct evd_http_private *exchange;
@@ -36,25 +36,20 @@ static void take_target(void *self) {
     taking->refusal = evd_target_decode(&exchange->shown.arena, raw, &exchange->target);
 }
 
-/* The library has found one more complete head. Has the framing? */
-static struct evd_guard_refusal framed(struct evd_http_connection *connection) {
-    if (connection->head_count++ < connection->framing.head_count) return EVD_GUARD_PASS;
-    if (connection->framing.refusal.status != 0) return connection->framing.refusal;
-    return (struct evd_guard_refusal){400, "The request's head is not well formed."};
-}
-
 static struct evd_guard_refusal judge(struct evd_http_private *exchange, const char *method, const char *version) {
     struct evd_guard_head head = {.method = evd_text_from(method),
                                   .version = evd_text_from(version),
                                   .fields = exchange->fields,
                                   .field_count = exchange->field_count};
-    struct evd_guard_refusal refusal = framed(exchange->connection);
-    return refusal.status != 0 ? refusal : evd_guard_check(&head, &exchange->shown.content_length);
+    const union MHD_ConnectionInfo *info =
+        MHD_get_connection_info(exchange->mhd, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+    bool target_fits = exchange->raw_bytes <= EVD_TARGET_BYTES; /* otherwise 414 is the more precise status */
+    if (info != NULL && target_fits) head.size_bytes = info->header_size;
+    return evd_guard_check(&head, &exchange->shown.content_length);
 }
 
 struct evd_guard_refusal evd_http_head_take(struct evd_http_private *exchange, const char *method,
                                             const char *version) {
-    static const struct evd_guard_refusal no_memory = {503, "The server is out of memory."};
     struct taking taking = {.exchange = exchange, .refusal = EVD_GUARD_PASS};
     struct evd_arena *arena = &exchange->shown.arena;
     bool taken = evd_http_within_arena(arena, take_fields, &taking);
@@ -62,9 +57,10 @@ struct evd_guard_refusal evd_http_head_take(struct evd_http_private *exchange, c
     exchange->shown.request_id = (struct evd_text){exchange->id, EVD_TRACE_ID_BYTES};
     exchange->shown.method = evd_guard_method(evd_text_from(method));
     exchange->shown.is_old = evd_text_equal(evd_text_from(version), EVD_TEXT("HTTP/1.0"));
-    if (!taken) return no_memory;
+    exchange->shown.is_chunked = evd_http_exchange_header_count(&exchange->shown, "Transfer-Encoding") > 0;
+    if (!taken) return EVD_GUARD_NO_MEMORY;
     if (taking.refusal.status == 0) taking.refusal = judge(exchange, method, version);
-    if (taking.refusal.status == 0 && !evd_http_within_arena(arena, take_target, &taking)) return no_memory;
+    if (taking.refusal.status == 0 && !evd_http_within_arena(arena, take_target, &taking)) return EVD_GUARD_NO_MEMORY;
     exchange->shown.path = exchange->target.path;
     return taking.refusal;
 }

@@ -13,9 +13,9 @@
 #ifndef EVIDENCED_HTTP_INTERNAL_H
 #define EVIDENCED_HTTP_INTERNAL_H
 
+#include "body.h"
 #include "evidenced/http/server.h"
 #include "evidenced/http/spool.h"
-#include "framing.h"
 #include "guard.h"
 #include "listen.h"
 #include "target.h"
@@ -27,7 +27,7 @@
 #include <stdatomic.h>
 
 enum {
-    EVD_HTTP_MEMORY_BYTES = 32768,      /* the library's, for each connection: head, read buffer, response head */
+    EVD_HTTP_MEMORY_BYTES = 65536, /* the library's, for each connection: head, cookies, read buffer, response head */
     EVD_HTTP_DISCARD_BYTES = 64 * 1024, /* a body that nobody wants is read up to here to keep the connection */
     EVD_HTTP_LINGERERS = 64,
 };
@@ -37,14 +37,8 @@ struct evd_http_connection {
     int fd;                                   /* the library's; valid while in the list */
     _Atomic int64_t deadline_us;              /* monotonic; the reaper cuts the connection after it */
     atomic_bool streams;                      /* a streamed response is under way */
-    atomic_bool ends_by_closing;              /* and has no other end */
     char peer[INET6_ADDRSTRLEN];
     uint32_t peer_uid;
-
-    /* What came of it, as read before the library: receive.c. */
-    struct evd_framing framing;
-    const char *rest;  /* what the library still gets where the framing stopped; NULL before */
-    size_t head_count; /* heads that the library found complete */
 };
 
 /* A socket whose response said `close` while the client was still sending: see linger.c. */
@@ -77,6 +71,7 @@ enum evd_http_step {
     EVD_STEP_BODY,    /* a piece of the body, or its end */
     EVD_STEP_DISCARD, /* the same, but the answer is known and the body unwanted */
     EVD_STEP_ANSWER,  /* the application was asked */
+    EVD_STEP_BUFFER,  /* a stream is being buffered for HTTP/1.0 */
     EVD_STEP_SENDING, /* the response is the library's */
 };
 
@@ -97,15 +92,16 @@ struct evd_http_private {
     /* Of a streamed answer: what the library has not taken yet. Written before the handover. */
     struct evd_text piece;
     bool piece_is_last, is_cut;
+    struct evd_http_body buffered; /* the entire stream, for HTTP/1.0 */
 
     struct evd_text raw; /* the target as it came; bytes NULL when longer than EVD_TARGET_BYTES */
     size_t raw_bytes;
     struct evd_target target;
     struct evd_http_field *fields; /* names and values are the library's, and live as long */
     size_t field_count;
-    char *body; /* in the arena, or spooled */
-    size_t body_bytes;
-    struct evd_spooled spooled;
+    struct evd_http_body body;
+    size_t body_limit_bytes;
+    char too_large[96]; /* the message of a 413 */
     char id[EVD_TRACE_ID_BYTES + 1];
 };
 
@@ -126,21 +122,13 @@ void evd_http_connection_moves(struct evd_http_server *server, struct evd_http_c
 void evd_http_connection_parked(struct evd_http_connection *connection);
 
 /** A streamed response begins on it. */
-void evd_http_connection_streams(struct evd_http_connection *connection, bool ends_by_closing);
+void evd_http_connection_streams(struct evd_http_connection *connection);
 
-/** End the connection from outside the library, so that no client takes what it got for a whole response. */
-void evd_http_connection_cut(struct evd_http_connection *connection);
+/** End the connection from outside the library. */
+void evd_http_connection_cut(const struct evd_http_connection *connection);
 
 /** Cut every connection, with the mutex held. */
 void evd_http_connections_cut(struct evd_http_server *server);
-
-/* receive.c */
-
-/** The library is about to read from the connection. */
-void evd_http_receive_begin(struct evd_http_connection *connection);
-
-/** And is about to close it. */
-void evd_http_receive_end(const struct evd_http_connection *connection);
 
 /* linger.c */
 
@@ -157,7 +145,7 @@ void evd_http_acceptor_wake(const struct evd_http_server *server);
 
 /* exchange.c */
 
-/** As MHD's URI log callback: a request line is complete. Returns the exchange, NULL when there is no memory. */
+/** As MHD's URI log callback: a request line is complete. Returns the exchange, or NULL to drop the request. */
 void *evd_http_exchange_begin(void *self, const char *uri, struct MHD_Connection *mhd);
 
 /** MHD_AccessHandlerCallback. */
@@ -169,6 +157,9 @@ void evd_http_exchange_end(void *self, struct MHD_Connection *mhd, void **contex
 
 /** Run `step` where the arena's exhaustion ends it: false then. Frames of the library are never jumped over. */
 bool evd_http_within_arena(struct evd_arena *arena, void (*step)(void *), void *argument);
+
+/** Sends the refusal and closes the connection. */
+enum MHD_Result evd_http_exchange_refuse(struct evd_http_private *exchange, struct evd_guard_refusal refusal);
 
 /* head.c */
 
@@ -187,6 +178,10 @@ bool evd_http_exchange_is_answered(struct evd_http_private *exchange);
 
 /** MHD_ContentReaderCallback; self is the exchange. */
 ssize_t evd_http_stream_read(void *self, uint64_t position, char *buffer, size_t room_bytes);
+ssize_t evd_http_stream_read_buffered(void *self, uint64_t position, char *buffer, size_t room_bytes);
+
+/** Buffers the available pieces, then suspends the connection for the next one or responds. */
+enum MHD_Result evd_http_stream_buffer(struct evd_http_private *exchange);
 
 /* respond.c */
 

@@ -41,7 +41,7 @@ static bool is_served(const struct sockaddr_un *address) {
 static bool remove_stale(const struct sockaddr_un *address, char ret_error[EVD_LISTEN_ERROR_BYTES]) {
     struct stat status;
     if (lstat(address->sun_path, &status) != 0) return true;
-    if (!S_ISSOCK(status.st_mode)) return fail(ret_error, "%s exists and is no socket.", address->sun_path);
+    if (!S_ISSOCK(status.st_mode)) return fail(ret_error, "%s exists and is not a socket.", address->sun_path);
     if (is_served(address)) return fail(ret_error, "Another process serves %s.", address->sun_path);
     if (unlink(address->sun_path) == 0) return true;
     return fail(ret_error, "Cannot remove the stale socket %s: %s.", address->sun_path, strerrordesc_np(errno));
@@ -52,11 +52,11 @@ static bool open_unix(const char *path, struct evd_listener *listener, char ret_
     struct stat status;
     size_t size = strlen(path);
     if (size == 0 || size >= sizeof address.sun_path)
-        return fail(ret_error, "A socket's path has 1 to %zu bytes.", sizeof address.sun_path - 1);
+        return fail(ret_error, "A socket path must have 1 to %zu bytes.", sizeof address.sun_path - 1);
     memcpy(address.sun_path, path, size);
     if (!remove_stale(&address, ret_error)) return false;
     listener->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (listener->fd < 0) return fail(ret_error, "Cannot make a socket: %s.", strerrordesc_np(errno));
+    if (listener->fd < 0) return fail(ret_error, "Cannot create a socket: %s.", strerrordesc_np(errno));
     (void)fchmod(listener->fd, 0600); /* before bind, so that the file never has more; the umask is the process's */
     if (!bind_and_listen(listener->fd, (const struct sockaddr *)&address, sizeof address, path, ret_error))
         return false;
@@ -85,7 +85,7 @@ static bool open_inherited(const char *digits, struct evd_listener *listener, ch
     int listens = 0;
     socklen_t size = sizeof listens;
     if (!evd_text_to_u64(evd_text_from(digits), &number) || number > INT32_MAX)
-        return fail(ret_error, "fd: is followed by the number of a descriptor.");
+        return fail(ret_error, "fd: must be followed by a descriptor number.");
     int fd = (int)number, flags = fcntl(fd, F_GETFL);
     if (getsockopt(fd, SOL_SOCKET, SO_ACCEPTCONN, &listens, &size) != 0 || listens == 0 || flags < 0)
         return fail(ret_error, "Descriptor %d is not a listening socket.", fd);
@@ -122,14 +122,13 @@ static bool open_tcp(const char *where, struct evd_listener *listener, char ret_
     bool parted = split(where, host, port) && evd_text_to_u64(evd_text_from(port), &number) && number <= UINT16_MAX;
     if (!parted || getaddrinfo(host, port, &hints, &found) != 0)
         return fail(ret_error,
-                    "%.100s is no address to listen on: 127.0.0.1:8080, [::1]:8080, unix:/path or fd:3 are such.",
-                    where);
+                    "%.100s is not a listen address. Examples: 127.0.0.1:8080, [::1]:8080, unix:/path, fd:3.", where);
     listener->fd = socket(found->ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     bool listens = listener->fd >= 0 && setsockopt(listener->fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0;
     if (listens)
         listens = bind_and_listen(listener->fd, found->ai_addr, found->ai_addrlen, where, ret_error);
     else
-        (void)fail(ret_error, "Cannot make a socket: %s.", strerrordesc_np(errno));
+        (void)fail(ret_error, "Cannot create a socket: %s.", strerrordesc_np(errno));
     freeaddrinfo(found);
     if (!listens) return false;
     listener->port = port_of(listener->fd);

@@ -37,6 +37,9 @@ static bool add_headers(struct MHD_Response *response, const struct evd_http_pri
 }
 
 static struct MHD_Response *streamed_new(struct evd_http_private *exchange) {
+    if (exchange->step == EVD_STEP_BUFFER)
+        return MHD_create_response_from_callback(exchange->buffered.size_bytes, STREAM_BLOCK_BYTES,
+                                                 evd_http_stream_read_buffered, exchange, NULL);
     enum MHD_ResponseFlags flags = comes_in_chunks(exchange) ? MHD_RF_NONE : MHD_RF_HTTP_1_0_COMPATIBLE_STRICT;
     struct MHD_Response *response =
         MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, STREAM_BLOCK_BYTES, evd_http_stream_read, exchange, NULL);
@@ -76,7 +79,7 @@ enum MHD_Result evd_http_respond(struct evd_http_private *exchange) {
     exchange->piece = exchange->answer.body;
     evd_http_connection_moves(server, exchange->connection, evd_clock_monotonic_us(server->options.clock),
                               exchange->answer.streamed ? 0 : exchange->answer.body.size_bytes);
-    if (exchange->answer.streamed) evd_http_connection_streams(exchange->connection, exchange->shown.is_old);
+    if (exchange->answer.streamed) evd_http_connection_streams(exchange->connection);
     enum MHD_Result queued = MHD_queue_response(exchange->mhd, exchange->answer.status, response);
     MHD_destroy_response(response);
     return queued;

@@ -10,6 +10,9 @@
 enum { DEFAULT_THREADS = 2, DEFAULT_CONNECTIONS = 1024, DEFAULT_IDLE_SECONDS = 30, DEFAULT_REQUEST_MS = 15000 };
 enum { CLOSING_GRACE_S = 1 };
 
+/* From 1.0, strict mode rejects bare line feeds and folded headers. Before, it adds nothing to the guard's checks. */
+enum { STRICT_PARSING = MHD_VERSION >= 0x01000000 };
+
 static struct evd_http_server *fail(struct evd_http_server *server, char ret_error[256], const char *what) {
     if (what != NULL) (void)snprintf(ret_error, 256, "%s", what);
     if (server->daemon != NULL) MHD_stop_daemon(server->daemon);
@@ -51,13 +54,13 @@ static struct MHD_Daemon *start_daemon(struct evd_http_server *server) {
     /* The limit is the acceptor's to keep; the library divides its own among its threads, so it gets room. */
     struct MHD_OptionItem pool[] = {{MHD_OPTION_THREAD_POOL_SIZE, options->threads, NULL}, {MHD_OPTION_END, 0, NULL}};
     unsigned limit = options->connections * options->threads;
-    return MHD_start_daemon(flags, 0, NULL, NULL, evd_http_exchange_proceed, server, MHD_OPTION_EXTERNAL_LOGGER,
-                            count_complaint, server, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)EVD_HTTP_MEMORY_BYTES,
-                            MHD_OPTION_CONNECTION_LIMIT, limit, MHD_OPTION_CONNECTION_TIMEOUT, options->idle_seconds,
-                            MHD_OPTION_NOTIFY_CONNECTION, evd_http_connection_notify, server,
-                            MHD_OPTION_URI_LOG_CALLBACK, evd_http_exchange_begin, server, MHD_OPTION_UNESCAPE_CALLBACK,
-                            leave_escapes, NULL, MHD_OPTION_NOTIFY_COMPLETED, evd_http_exchange_end, server,
-                            MHD_OPTION_ARRAY, options->threads > 1 ? pool : pool + 1, MHD_OPTION_END);
+    return MHD_start_daemon(
+        flags, 0, NULL, NULL, evd_http_exchange_proceed, server, MHD_OPTION_EXTERNAL_LOGGER, count_complaint, server,
+        MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)EVD_HTTP_MEMORY_BYTES, MHD_OPTION_CONNECTION_LIMIT, limit,
+        MHD_OPTION_CONNECTION_TIMEOUT, options->idle_seconds, MHD_OPTION_NOTIFY_CONNECTION, evd_http_connection_notify,
+        server, MHD_OPTION_URI_LOG_CALLBACK, evd_http_exchange_begin, server, MHD_OPTION_UNESCAPE_CALLBACK,
+        leave_escapes, NULL, MHD_OPTION_NOTIFY_COMPLETED, evd_http_exchange_end, server, MHD_OPTION_STRICT_FOR_CLIENT,
+        STRICT_PARSING, MHD_OPTION_ARRAY, options->threads > 1 ? pool : pool + 1, MHD_OPTION_END);
 }
 
 /* Signals are the program's main thread's. */
@@ -83,7 +86,7 @@ struct evd_http_server *evd_http_server_open(const struct evd_http_server_option
     pthread_mutex_init(&server->mutex, NULL);
     pthread_cond_init(&server->drained, NULL);
     server->wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    if (server->wake_fd < 0) return fail(server, ret_error, "Cannot make an eventfd.");
+    if (server->wake_fd < 0) return fail(server, ret_error, "Cannot create an eventfd.");
     if (!evd_listener_open(options->listen, &server->listener, ret_error)) return fail(server, ret_error, NULL);
     server->port = server->listener.port;
     if (!start_threads(server)) return fail(server, ret_error, "Cannot start the server's threads.");

@@ -64,37 +64,44 @@ static bool reserve(struct evd_spool *spool, size_t size_bytes) {
 }
 
 /* Blocks for the whole of it, so that no later write can fail, and enough left for the others. */
-static bool allocate(const struct evd_spool *spool, int file, size_t size_bytes) {
+static bool allocate(const struct evd_spool *spool, int file, size_t offset, size_t size_bytes) {
     struct statvfs disk;
-    if (posix_fallocate(file, 0, (off_t)size_bytes) != 0 || fstatvfs(file, &disk) != 0) return false;
+    if (posix_fallocate(file, (off_t)offset, (off_t)(size_bytes - offset)) != 0 || fstatvfs(file, &disk) != 0)
+        return false;
     return (uint64_t)disk.f_bavail * disk.f_frsize >= spool->free_bytes_floor;
 }
 
-static char *map_new(const struct evd_spool *spool, size_t size_bytes) {
-    int file = open_nameless(spool);
-    if (file < 0) return NULL;
+static bool map(const struct evd_spool *spool, size_t size_bytes, struct evd_spooled *spooled) {
+    bool is_new = spooled->bytes == NULL;
+    int file = is_new ? open_nameless(spool) : spooled->file;
+    if (file < 0) return false;
     void *bytes = MAP_FAILED;
-    if (allocate(spool, file, size_bytes)) bytes = mmap(NULL, size_bytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
-    (void)close(file);
-    return bytes == MAP_FAILED ? NULL : bytes;
+    if (allocate(spool, file, spooled->size_bytes, size_bytes))
+        bytes = mmap(NULL, size_bytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    if (bytes == MAP_FAILED) {
+        if (is_new) (void)close(file);
+        return false;
+    }
+    if (!is_new) (void)munmap(spooled->bytes, spooled->size_bytes);
+    *spooled = (struct evd_spooled){bytes, size_bytes, file};
+    return true;
 }
 
-enum evd_spool_status evd_spool_take(struct evd_spool *spool, size_t size_bytes, struct evd_spooled *ret_spooled) {
-    if (!reserve(spool, size_bytes)) return EVD_SPOOL_BUSY;
-    char *bytes = map_new(spool, size_bytes);
-    if (bytes == NULL) {
-        atomic_fetch_sub(&spool->held_bytes, size_bytes);
-        return EVD_SPOOL_FULL;
-    }
-    *ret_spooled = (struct evd_spooled){bytes, size_bytes};
-    return EVD_SPOOL_OK;
+enum evd_spool_status evd_spool_take(struct evd_spool *spool, size_t size_bytes, struct evd_spooled *spooled) {
+    assert(size_bytes > spooled->size_bytes);
+    size_t added_bytes = size_bytes - spooled->size_bytes;
+    if (!reserve(spool, added_bytes)) return EVD_SPOOL_BUSY;
+    if (map(spool, size_bytes, spooled)) return EVD_SPOOL_OK;
+    atomic_fetch_sub(&spool->held_bytes, added_bytes);
+    return EVD_SPOOL_FULL;
 }
 
 void evd_spool_give_back(struct evd_spool *spool, struct evd_spooled *spooled) {
     if (spooled->bytes == NULL) return;
     (void)munmap(spooled->bytes, spooled->size_bytes);
     atomic_fetch_sub(&spool->held_bytes, spooled->size_bytes);
-    *spooled = (struct evd_spooled){NULL, 0};
+    (void)close(spooled->file);
+    *spooled = (struct evd_spooled){.bytes = NULL};
 }
 
 uint64_t evd_spool_held_bytes(struct evd_spool *spool) {

@@ -10,6 +10,7 @@
 #include "evidenced/base/clock.h"
 
 #include <assert.h>
+#include <poll.h>
 
 static void moves(struct evd_http_private *exchange, size_t bytes) {
     struct evd_http_server *server = exchange->shown.server;
@@ -41,10 +42,7 @@ ssize_t evd_http_stream_read(void *self, uint64_t position, char *buffer, size_t
     (void)position;
     if (!evd_http_exchange_is_answered(exchange)) return 0;
     while (exchange->piece.size_bytes == 0) {
-        if (exchange->is_cut) {
-            evd_http_connection_cut(exchange->connection);
-            return MHD_CONTENT_READER_END_WITH_ERROR;
-        }
+        if (exchange->is_cut) return MHD_CONTENT_READER_END_WITH_ERROR;
         if (exchange->piece_is_last) {
             moves(exchange, 0);
             return MHD_CONTENT_READER_END_OF_STREAM;
@@ -52,6 +50,35 @@ ssize_t evd_http_stream_read(void *self, uint64_t position, char *buffer, size_t
         if (!ask_for_more(exchange)) return 0;
     }
     size_t size_bytes = take(exchange, buffer, room_bytes);
+    moves(exchange, size_bytes);
+    return (ssize_t)size_bytes;
+}
+
+static bool is_disconnected(const struct evd_http_connection *connection) {
+    struct pollfd watched = {.fd = connection->fd};
+    return poll(&watched, 1, 0) > 0; /* with no events requested: POLLHUP or POLLERR */
+}
+
+/* HTTP/1.0 has no chunks, so only a Content-Length reveals truncation. A TCP reset does not survive a proxy. */
+enum MHD_Result evd_http_stream_buffer(struct evd_http_private *exchange) {
+    static const struct evd_guard_refusal failed = {503, "The response could not be completed."};
+    do {
+        if (is_disconnected(exchange->connection)) return MHD_NO;
+        if (exchange->is_cut) return evd_http_exchange_refuse(exchange, failed);
+        struct evd_guard_refusal refusal = evd_http_body_append(&exchange->buffered, exchange->piece);
+        if (refusal.status != 0) {
+            refusal.what = "The server has no space to buffer this response for HTTP/1.0. Use HTTP/1.1 "
+                           "(in nginx: proxy_http_version 1.1).";
+            return evd_http_exchange_refuse(exchange, refusal);
+        }
+        if (exchange->piece_is_last) return evd_http_respond(exchange);
+    } while (ask_for_more(exchange));
+    return MHD_YES;
+}
+
+ssize_t evd_http_stream_read_buffered(void *self, uint64_t position, char *buffer, size_t room_bytes) {
+    struct evd_http_private *exchange = self;
+    size_t size_bytes = evd_http_body_read(&exchange->buffered, (size_t)position, buffer, room_bytes);
     moves(exchange, size_bytes);
     return (ssize_t)size_bytes;
 }

@@ -4,8 +4,11 @@
 #include "evidenced/base/limits.h"
 
 _Static_assert(EVD_LIMIT_PATH_BYTES * 3 < EVD_TARGET_BYTES, "a path of nothing but escapes fits");
+_Static_assert(EVD_LIMIT_PATH_BYTES == 2048 && EVD_TARGET_BYTES == 8192 && EVD_LIMIT_QUERY_PARAMETERS == 64,
+               "the messages name the limits");
 
-static const struct evd_guard_refusal malformed = {400, "The request's target is not well formed."};
+static const struct evd_guard_refusal malformed = {400, "The request URL is malformed."};
+static const struct evd_guard_refusal long_path = {414, "The path exceeds the limit of 2048 bytes."};
 
 /* Visible ASCII without '#': what RFC 3986 lets through, and nothing a parser between could cut at. */
 static bool is_plain(struct evd_text raw) {
@@ -75,7 +78,7 @@ static struct evd_guard_refusal decode_query(struct evd_arena *arena, struct evd
         struct evd_text value = cut(&raw, '&'), name = cut(&value, '=');
         if (name.size_bytes == 0 && value.bytes == NULL) continue;
         if (target->parameter_count == EVD_LIMIT_QUERY_PARAMETERS)
-            return (struct evd_guard_refusal){400, "The request has too many query parameters."};
+            return (struct evd_guard_refusal){400, "The request exceeds the limit of 64 query parameters."};
         struct evd_http_field *parameter = &target->parameters[target->parameter_count++];
         if (!decode(arena, name, false, &parameter->name) || !decode(arena, value, false, &parameter->value))
             return malformed;
@@ -86,14 +89,15 @@ static struct evd_guard_refusal decode_query(struct evd_arena *arena, struct evd
 struct evd_guard_refusal evd_target_decode(struct evd_arena *arena, struct evd_text raw,
                                            struct evd_target *ret_target) {
     struct evd_target target = {.parameter_count = 0};
-    if (raw.size_bytes > EVD_TARGET_BYTES) return (struct evd_guard_refusal){414, "The request's target is too long."};
+    if (raw.size_bytes > EVD_TARGET_BYTES)
+        return (struct evd_guard_refusal){414, "The request URL exceeds the limit of 8192 bytes."};
     if (!is_plain(raw)) return malformed;
     struct evd_text query = raw, path = cut(&query, '?');
     bool absolute = path.size_bytes > 0 && path.bytes[0] == '/';
     if (!absolute && !evd_text_equal(raw, EVD_TEXT("*"))) return malformed;
-    if (path.size_bytes / 3 > EVD_LIMIT_PATH_BYTES) return (struct evd_guard_refusal){414, "The path is too long."};
+    if (path.size_bytes / 3 > EVD_LIMIT_PATH_BYTES) return long_path;
     if (!decode(arena, path, true, &target.path) || has_dot_segment(target.path)) return malformed;
-    if (target.path.size_bytes > EVD_LIMIT_PATH_BYTES) return (struct evd_guard_refusal){414, "The path is too long."};
+    if (target.path.size_bytes > EVD_LIMIT_PATH_BYTES) return long_path;
     struct evd_guard_refusal refusal = decode_query(arena, query, &target);
     if (refusal.status == 0) *ret_target = target;
     return refusal;

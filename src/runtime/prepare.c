@@ -8,7 +8,9 @@
 #include "runtime/private.h"
 
 #include <assert.h>
+#include <endian.h>
 #include <jansson.h>
+#include <sys/mman.h>
 
 static struct evd_outcome malformed(struct evd_call *call, const struct evd_json_fault *fault) {
     struct evd_buffer *members = EVD_NEW(call->arena, struct evd_buffer);
@@ -59,6 +61,27 @@ static struct evd_text options_of(struct evd_call *call) {
     return evd_buffer_text(out);
 }
 
+void evd_call_evict_body(const struct evd_call *call) {
+    if (call->body_is_mapped) (void)madvise((void *)(uintptr_t)call->body.bytes, call->body.size_bytes, MADV_DONTNEED);
+}
+
+/* Equals evd_sha256_of_parts, without making a spooled body resident. */
+static struct evd_sha256 digest_in_steps(const struct evd_call *call, const struct evd_text *parts, size_t count) {
+    enum { STEP_BYTES = 4 << 20 };
+    struct evd_sha256_running running;
+    evd_sha256_begin(&running);
+    for (size_t i = 0; i < count; i++) {
+        uint64_t length = htobe64(parts[i].size_bytes);
+        evd_sha256_add(&running, &length, sizeof length);
+        for (size_t at = 0; at < parts[i].size_bytes; at += STEP_BYTES) {
+            size_t left_bytes = parts[i].size_bytes - at;
+            evd_sha256_add(&running, parts[i].bytes + at, left_bytes < STEP_BYTES ? left_bytes : STEP_BYTES);
+            evd_call_evict_body(call);
+        }
+    }
+    return evd_sha256_so_far(&running);
+}
+
 /* The digest covers the command, its target and the typed request; how the JSON was spelt does not matter. What is
  * digested is forgotten with the first attempt. */
 static struct evd_sha256 digest_of(struct evd_call *call) {
@@ -71,7 +94,7 @@ static struct evd_sha256 digest_of(struct evd_call *call) {
     if (options.size_bytes > 0) parts[count++] = options;
     parts[count] =
         call->command->references ? call->body : (struct evd_text){(const char *)request.bson, request.size_bytes};
-    return evd_sha256_of_parts(parts, count + 1);
+    return digest_in_steps(call, parts, count + 1);
 }
 
 static struct evd_outcome parse(struct evd_call *call) {

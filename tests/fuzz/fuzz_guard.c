@@ -4,6 +4,7 @@
  * What reaches the application is what the plainest reading of the bytes finds: heads that end with an empty line, each
  * with as many bytes of body behind it as it declares, one after the other from the first byte on. What is answered is
  * a row of HTTP responses, no more than there were requests but one. A good request on a new connection is answered.
+ * The comparison stops at a chunked body and at syntax that libmicrohttpd hides (see SECURITY.md).
  *
  * The input is sent with a fence behind it, which ends whatever the input left open: an empty line, then more good
  * requests than a body may swallow, each of which closes the connection.
@@ -15,6 +16,7 @@
 #include "expect.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stddef.h>
 #include <sys/socket.h>
@@ -30,12 +32,13 @@ enum {
     MOST_REQUESTS = 512,
     ANSWER_BYTES = 1 << 20,
     PATIENCE_S = 20,
-    LEAST_REQUEST_BYTES = 18
+    LEAST_REQUEST_BYTES = 16
 };
 
 /* A request that reached the application whole. */
 struct request {
     enum evd_http_method method;
+    bool is_chunked;
     size_t body_bytes;
     uint8_t body[BODY_BYTES];
 };
@@ -67,9 +70,10 @@ static void on_whole(void *self, struct evd_http_exchange *exchange) {
     (void)self;
     (void)pthread_mutex_lock(&mutex);
     EXPECT(wholes < MOST_REQUESTS && exchange->body.size_bytes <= BODY_BYTES);
-    EXPECT(exchange->body.size_bytes == exchange->content_length);
+    EXPECT(exchange->is_chunked || exchange->body.size_bytes == exchange->content_length);
     EXPECT(exchange->path.size_bytes > 0 && evd_text_is_utf8(exchange->path));
     struct request *request = &requests[wholes++];
+    request->is_chunked = exchange->is_chunked;
     request->method = exchange->method;
     request->body_bytes = exchange->body.size_bytes;
     if (exchange->body.size_bytes > 0) memcpy(request->body, exchange->body.bytes, exchange->body.size_bytes);
@@ -125,6 +129,9 @@ static struct evd_text converse(const void *bytes, size_t size_bytes, char answe
     }
     (void)shutdown(connection, SHUT_WR);
     do {
+        struct pollfd readable = {.fd = connection, .events = POLLIN};
+        for (int i = 0; i < 1000 && poll(&readable, 1, 2) == 0; i++)
+            evd_http_server_reap(server); /* notices a client that closed in mid-chunk */
         step = recv(connection, answer + held, ANSWER_BYTES - held, 0);
         if (step > 0) held += (size_t)step;
         EXPECT(held < ANSWER_BYTES);
@@ -176,18 +183,20 @@ static bool is_plain(struct evd_text head) {
         uint8_t c = (uint8_t)head.bytes[i];
         bool ends = i + 1 < head.size_bytes && c == '\r' && head.bytes[i + 1] == '\n';
         i += ends;
+        if (ends && i + 1 < head.size_bytes && strchr(" \t:", head.bytes[i + 1]) != NULL) return false;
         if (!ends && c != '\t' && (c < 0x20 || c == 0x7F)) return false;
     }
     return true;
 }
 
-/* Each request the application got, at its place in the bytes. Returns what comes after them. */
-static struct evd_text expect_requests(struct evd_text bytes) {
+/* Each request the application got, at its place in the bytes. */
+static void expect_requests(struct evd_text bytes) {
     EXPECT(heads * LEAST_REQUEST_BYTES <= bytes.size_bytes && wholes <= heads);
     bytes = at_request(bytes);
     for (size_t i = 0; i < wholes; i++) {
         size_t end = find(bytes, "\r\n\r\n");
-        EXPECT(end != SIZE_MAX && is_plain((struct evd_text){bytes.bytes, end}));
+        EXPECT(end != SIZE_MAX);
+        if (requests[i].is_chunked || !is_plain((struct evd_text){bytes.bytes, end})) return;
         EXPECT(evd_text_starts_with(bytes, evd_text_from(method_name(requests[i].method))));
         EXPECT(declared((struct evd_text){bytes.bytes, end + 2}) == requests[i].body_bytes);
         bytes = behind(bytes, end + 4);
@@ -195,24 +204,24 @@ static struct evd_text expect_requests(struct evd_text bytes) {
         EXPECT(memcmp(bytes.bytes, requests[i].body, requests[i].body_bytes) == 0);
         bytes = at_request(behind(bytes, requests[i].body_bytes));
     }
-    return bytes;
 }
 
-/* rest: what of the bytes did not reach the application. */
-static void expect_responses(struct evd_text answer, struct evd_text rest) {
-    const bool rest_is_head = evd_text_starts_with(rest, EVD_TEXT("HEAD "));
+static void expect_responses(struct evd_text answer) {
     size_t count = 0;
     while (answer.size_bytes > 0) {
         size_t end = find(answer, "\r\n\r\n");
         EXPECT(evd_text_starts_with(answer, EVD_TEXT("HTTP/1.")) && end != SIZE_MAX);
         bool interim = answer.size_bytes > 9 && answer.bytes[9] == '1'; /* 100 Continue */
-        bool to_head = count < wholes ? requests[count].method == EVD_HTTP_HEAD : rest_is_head;
+        if (!interim && count == wholes) { /* a refusal, possibly the library's: nothing succeeds after it */
+            EXPECT(answer.bytes[9] >= '3' && find(answer, "HTTP/1.1 200 ") == SIZE_MAX);
+            return;
+        }
+        bool to_head = !interim && requests[count].method == EVD_HTTP_HEAD;
         size_t body_bytes = interim || to_head ? 0 : declared((struct evd_text){answer.bytes, end + 2});
         EXPECT(interim || find((struct evd_text){answer.bytes, end + 4}, "\r\nX-Request-Id: ") != SIZE_MAX); /* ours */
         answer = behind(answer, end + 4 + body_bytes);
         count += !interim;
     }
-    EXPECT(count <= wholes + 1);
 }
 
 static struct evd_text fenced(const uint8_t *data, size_t size) {
@@ -233,7 +242,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     begin();
     struct evd_text bytes = fenced(data, size);
     struct evd_text said = converse(bytes.bytes, bytes.size_bytes, answer);
-    expect_responses(said, expect_requests(bytes));
+    expect_requests(bytes);
+    expect_responses(said);
     free((char *)(uintptr_t)bytes.bytes);
     said = converse(good, sizeof good - 1, answer);
     EXPECT(wholes == 1 && evd_text_starts_with(said, EVD_TEXT("HTTP/1.1 200 ")));

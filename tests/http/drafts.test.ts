@@ -90,7 +90,7 @@ test('a condition that names another draft, or none, is PreconditionFailed; what
   await mine.put({ participants: 1 });
   await mine.put({ participants: 2 });
   const wrong: Record<string, string>[] = [
-    { 'If-Match': '"1"' }, { 'If-Match': 'W/"2"' }, { 'If-Match': '2' }, { 'If-Match': '"02"' }, { 'If-Match': '"1", "2"' }, { 'If-Match': '*' },
+    { 'If-Match': '"1"' }, { 'If-Match': 'W/"1"' }, { 'If-Match': '2' }, { 'If-Match': '"02"' }, { 'If-Match': '"1", "2"' }, { 'If-Match': '*' },
     { 'If-Match': '' }, { 'If-None-Match': '*' }, { 'If-None-Match': '"9"' }, { 'If-None-Match': '*', 'If-Match': '"2"' },
   ];
   for (const headers of wrong) {

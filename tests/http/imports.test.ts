@@ -389,8 +389,8 @@ function answerToHead(headers: Record<string, string>): Promise<{ status: number
   });
 }
 
-test('a file larger than an import takes is refused by its head alone; one without a length too', async () => {
-  for (const [headers, status, outcome] of [[{ 'Content-Length': String(64 * 1024 * 1024 + 1) }, 413, 'BodyTooLarge'], [{ 'Transfer-Encoding': 'chunked' }, 411, 'LengthRequired']] as const) {
+test('a file larger than an import takes is refused by its head alone', async () => {
+  for (const [headers, status, outcome] of [[{ 'Content-Length': String(64 * 1024 * 1024 + 1) }, 413, 'BodyTooLarge']] as const) {
     const answer = await answerToHead(headers);
     assert.deepEqual([answer.status, JSON.parse(answer.text).outcome], [status, outcome]);
     checkAnswer(operationOf('POST', `${review.path}/imports`), answer);

@@ -189,11 +189,16 @@ function sent(options: { method: string; path: string; headers: Record<string, s
   });
 }
 
-test('a body in chunks is LengthRequired', async () => {
-  const headers = { Authorization: `Bearer ${ada.token}`, 'Content-Type': 'application/json', 'Idempotency-Key': newKey(), 'Transfer-Encoding': 'chunked' };
-  const answer = await sent({ method: 'POST', path: save, headers, body: '{}' });
-  assert.deepEqual([answer.status, JSON.parse(answer.text).outcome], [411, 'LengthRequired']);
-  checkAnswer(operationOf('POST', save), answer);
+test('a chunked body is accepted', async () => {
+  const headers = { Authorization: `Bearer ${review.admin.token}`, 'Content-Type': 'application/json', 'Idempotency-Key': newKey(), 'Transfer-Encoding': 'chunked' };
+  const answer = await sent({ method: 'POST', path: '/v1/projects', headers, body: '{"name":"Chunked"}' });
+  assert.equal(answer.status, 200, answer.text);
+  checkAnswer(operationOf('POST', '/v1/projects'), answer);
+});
+
+test('the token is verified before a chunked body is read', async () => {
+  const head = 'Host: x\r\nAuthorization: Bearer a.b.c\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n';
+  assert.match(await answerTo(`POST ${save} HTTP/1.1\r\n${head}\r\n`), /^HTTP\/1.1 401 /);
 });
 
 test('a condition that is given twice, is too long or is not text is Malformed, and names its header', async () => {
@@ -227,12 +232,10 @@ test('what is not HTTP as it should be gets a problem too, and the connection en
   const head = `Host: x\r\nAuthorization: Bearer ${ada.token}\r\nConnection: close\r\n`;
   const wrong: [string, number, string][] = [
     [`BREW /v1/projects HTTP/1.1\r\n${head}\r\n`, 501, 'NotImplemented'],
-    [`POST ${save} HTTP/1.1\r\n${head}Transfer-Encoding: gzip\r\n\r\n`, 501, 'NotImplemented'],
     [`POST ${save} HTTP/1.1\r\n${head}Content-Length: 2\r\nContent-Length: 3\r\n\r\n{}x`, 400, 'Malformed'],
-    [`POST ${save} HTTP/1.1\r\n${head}Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n{}`, 400, 'Malformed'],
     [`GET /v1/projects/%00 HTTP/1.1\r\n${head}\r\n`, 400, 'Malformed'],
     [`GET /../v1 HTTP/1.1\r\n${head}\r\n`, 400, 'Malformed'],
-    [`GET /v1 HTTP/1.1\r\nConnection: close\r\n\r\n`, 400, 'Malformed'],
+    [`POST ${save} HTTP/1.1\r\n${head}\r\n`, 411, 'LengthRequired'],
   ];
   for (const [bytes, status, outcome] of wrong) {
     const [top, text] = (await answerTo(bytes)).split('\r\n\r\n') as [string, string];
@@ -241,6 +244,13 @@ test('what is not HTTP as it should be gets a problem too, and the connection en
     assert.equal(JSON.parse(text).outcome, outcome);
     checkAnswer(undefined, { status, headers: new Headers(fields.map(field => field.split(/: */, 2) as [string, string])), text });
   }
+});
+
+// Depending on its version, libmicrohttpd responds to these itself, without a problem document.
+test('ambiguous framing and a missing Host are refused', async () => {
+  assert.match(await answerTo('GET /v1 HTTP/1.1\r\n\r\n'), /^HTTP\/1.1 400 /);
+  assert.match(await answerTo(`POST ${save} HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n{}`), /^HTTP\/1.1 400 /);
+  assert.match(await answerTo(`POST ${save} HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: gzip\r\n\r\n`), /^HTTP\/1.1 (400|501) /);
 });
 
 test('more headers than the service takes, or larger ones, are HeadersTooLarge', async () => {

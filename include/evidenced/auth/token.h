@@ -48,25 +48,25 @@ evd_uuid evd_token_investigator(struct evd_text issuer, struct evd_text subject)
     X(SHAPE, "the token does not have three parts")                                                                    \
     X(ENCODING, "a part of the token is not base64url")                                                                \
     X(HEADER, "the header of the token is not a plain JSON object")                                                    \
-    X(CRITICAL, "the token demands extensions that are not supported")                                                 \
-    X(TYPE, "the token is of another type than JWT or at+jwt")                                                         \
+    X(CRITICAL, "the token requires unsupported extensions")                                                           \
+    X(TYPE, "the token type is not JWT or at+jwt")                                                                     \
     X(ALGORITHM, "the algorithm of the token is not RS256, ES256 or EdDSA")                                            \
-    X(KEY_ID, "the key id of the token is not a text")                                                                 \
-    X(KEY_UNNAMED, "the token names no key, and there are several")                                                    \
+    X(KEY_ID, "the key id of the token is not a string")                                                               \
+    X(KEY_UNNAMED, "the token has no key id, and the key set has several keys")                                        \
     X(KEY_UNKNOWN, "the token names a key that is not known")                                                          \
-    X(KEY_ALGORITHM, "the algorithm of the token is not that of its key")                                              \
+    X(KEY_ALGORITHM, "the algorithm of the token does not match its key")                                              \
     X(SIGNATURE, "the signature of the token is wrong")                                                                \
     X(CLAIMS, "the claims of the token are not a plain JSON object")                                                   \
     X(ISSUER, "the token was not issued by the expected issuer")                                                       \
     X(AUDIENCE, "the token is not meant for this service")                                                             \
-    X(NO_EXPIRY, "the token does not say when it expires")                                                             \
+    X(NO_EXPIRY, "the token has no expiry time")                                                                       \
     X(TIME, "a time in the token is not a number of seconds")                                                          \
     X(EXPIRED, "the token has expired")                                                                                \
     X(NOT_YET_VALID, "the token is not valid yet")                                                                     \
     X(ISSUED_LATER, "the token was issued in the future")                                                              \
-    X(SUBJECT, "the token does not name its subject in 1 to 255 bytes")                                                \
-    X(SCOPE, "the scopes of the token are not texts")                                                                  \
-    X(NO_MEMORY, "there is no memory to check the token")
+    X(SUBJECT, "the token has no subject of 1 to 255 bytes")                                                           \
+    X(SCOPE, "the scopes of the token are not strings")                                                                \
+    X(NO_MEMORY, "the server ran out of memory verifying the token")
 
 enum evd_token_refusal {
     EVD_TOKEN_NOT_REFUSED,

@@ -8,11 +8,11 @@
  *
  * What the guard refuses, it answers and closes the connection: nothing behind such a request is read as another
  * one. HTTP/1.1 must carry exactly one Host, HTTP/1.0 at most one (old load balancers probe without). Chunked
- * requests are 411: every body has a length, so 413 is decided before the first byte of it.
+ * request bodies are accepted; one that exceeds its limit is discarded, and gets 413 when it ends.
  *
- * A streamed response is sent piece by piece: in chunks, to HTTP/1.0 until the connection closes. At most one piece is
- * held, and the next one is asked for when the kernel has taken it. A body that ends early never looks whole: the last
- * chunk is missing, and an HTTP/1.0 connection is reset (over AF_UNIX it cannot be: do not stream to HTTP/1.0 there).
+ * A streamed response is chunked. At most one piece is held, and the next is requested when the kernel has taken it. A
+ * truncated stream lacks its last chunk. For HTTP/1.0 the stream is buffered in the spool and sent with a
+ * Content-Length; if it is cut while buffering, `refuse` is called with 503. Never stream without end to HTTP/1.0.
  *
  * Lifetime: an exchange and everything it holds lives in its own arena until its response was sent or its connection
  * broke; the answer may be given after the client has gone.
@@ -69,7 +69,9 @@ struct evd_http_exchange {
                                    escaped; begins with '/' or is "*"; at most EVD_LIMIT_PATH_BYTES; empty in `refuse`
                                    when the request had no usable one */
     struct evd_text body;       /* whole, once `whole` is called; a NUL behind it that the size does not count */
-    size_t content_length;      /* as declared */
+    size_t content_length;      /* as declared; 0 when chunked */
+    bool is_chunked;            /* the size of the body is not known in advance */
+    bool body_is_mapped;        /* a shared file mapping: readers may evict its pages with MADV_DONTNEED */
     bool is_old;                /* HTTP/1.0 */
     int64_t begun_us;           /* monotonic, when the head was complete */
     struct evd_text peer;       /* numeric address, or "unix" */
@@ -130,9 +132,9 @@ struct evd_http_application {
     /* All pieces of a streamed body so far were taken by the kernel, and the next one is wanted: the application gives
      * it, or cuts. Not called for HEAD. NULL when nothing is streamed. */
     void (*more)(void *self, struct evd_http_exchange *exchange);
-    /* Render the server's own refusals (400, 411, 413, 414, 415, 429, 431, 501, 503, 505, and 507 when there is no room
-     * on the disk for the body) as problem+json; `what` is a static sentence. *ret_answer.status is set and may be
-     * changed; method and path are as far as they were understood. */
+    /* Render the server's own refusals (400, 413, 414, 415, 429, 431, 501, 503, 505, and 507 when there is no room
+     * on the disk for the body) as problem+json; `what` lives as long as the exchange. *ret_answer.status is set and
+     * may be changed; method and path are as far as they were understood. */
     void (*refuse)(void *self, struct evd_http_exchange *exchange, unsigned status, const char *what,
                    struct evd_http_response *ret_answer);
     /* The response was given to the kernel, or the client was seen to have gone (sent: false). For the log line and the
@@ -180,9 +182,9 @@ size_t evd_http_server_complaints(const struct evd_http_server *server);
  *
  * A request line must be complete idle_seconds + request_ms after the previous response ended (or the connection
  * began); the rest of the head request_ms after that; a body, request_ms and one second for each
- * EVD_HTTP_SLOWEST_BYTES_PER_S it declared after the request line. A response is given as much from its start; of a
- * streamed one each buffer full (at most 32 KiB) is, from when it was filled: how long the whole takes does not count.
- * Time with the application is not counted.
+ * EVD_HTTP_SLOWEST_BYTES_PER_S it declared (if chunked: sent) after the request line. A response is given as much from
+ * its start; of a streamed one each buffer full (at most 32 KiB) is, from when it was filled: how long the whole takes
+ * does not count. Time with the application is not counted.
  */
 void evd_http_server_reap(struct evd_http_server *server);
 

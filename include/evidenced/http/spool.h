@@ -1,9 +1,9 @@
 /*
  * Spool: bodies that are too large to be held in memory while they arrive, each a file without a name.
  *
- * A body's file is made at its whole size before the first byte arrives, so that a full disk is told then and not in
- * mid-upload, and mapped, so that the body is one contiguous text. A file without a name is gone with its process,
- * however that ends. What all bodies take together is bounded, and the disk is left the space the store needs.
+ * Disk blocks are allocated before they are written, so a full disk is an error result and not a SIGBUS. The file is
+ * mapped, so a body is contiguous, and disappears with the process. The total size is bounded, and the store keeps its
+ * reserve of free space.
  *
  * Any thread.
  */
@@ -39,10 +39,11 @@ enum evd_spool_status {
 struct evd_spooled {
     char *bytes; /* zeroed, to be written and read */
     size_t size_bytes;
+    int file;
 };
 
-/** Take a place for size_bytes, at least 1. Anything but OK leaves *ret_spooled alone. */
-enum evd_spool_status evd_spool_take(struct evd_spool *spool, size_t size_bytes, struct evd_spooled *ret_spooled)
+/** Creates *spooled, or grows it, to size_bytes. The contents are kept but may move. Unchanged on failure. */
+enum evd_spool_status evd_spool_take(struct evd_spool *spool, size_t size_bytes, struct evd_spooled *spooled)
     __attribute__((warn_unused_result));
 
 /** Give it back; *spooled is none then. Fine when it is none, whatever spool is. */

@@ -30,7 +30,8 @@ static const struct {
     {"POST /livez HTTP/1.1\r\n@\r\n", 405, "MethodNotAllowed"},
     {"GET " EDGE_LOOK " HTTP/1.1\r\nHost: x\r\n\r\n", 401, "Unauthenticated"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "\r\n", 411, "LengthRequired"},
-    {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "Transfer-Encoding: chunked\r\n\r\n", 411, "LengthRequired"},
+    {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n0\r\n\r\n", 400,
+     "Malformed"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY BODY, 415, "UnsupportedMediaType"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY "Content-Type: text/plain\r\n" BODY, 415, "UnsupportedMediaType"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY "Content-Type: application/jsonx\r\n" BODY, 415, "UnsupportedMediaType"},
@@ -41,13 +42,11 @@ static const struct {
      "BodyTooLarge"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "Content-Length: 1\r\nContent-Length: 1\r\n\r\nx", 400, "Malformed"},
     {"GET /%00 HTTP/1.1\r\n@\r\n", 400, "Malformed"},
-    {"GET /livez HTTP/1.1\r\n\r\n", 400, "Malformed"},
     {"GET /livez HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n", 400, "Malformed"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "Content-Length: 1\r\n\r\n{", 400, "Malformed"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "Content-Length: 0\r\n\r\n", 400, "Malformed"},
     {"POST /v1/projects HTTP/1.1\r\n@" KEY JSON "Content-Length: 18\r\n\r\n{\"name\":\"x\",\"a\":1}", 400, "Malformed"},
     {"BREW /v1/projects HTTP/1.1\r\n@\r\n", 501, "NotImplemented"},
-    {"POST /v1/projects HTTP/1.1\r\n@Transfer-Encoding: gzip\r\n\r\n", 501, "NotImplemented"},
 };
 
 START_TEST(whatever_is_refused_is_a_problem_with_a_status_and_an_outcome) {

@@ -135,6 +135,7 @@ START_TEST(a_view_of_what_never_changes_may_be_kept) {
     evd_edge_ask(&fixture, &response, "GET " EDGE_KEEP " HTTP/1.1\r\n@\r\n");
     ck_assert_int_eq(response.status, 200);
     ck_assert_str_eq(header("Cache-Control"), "private, immutable, max-age=31536000");
+    ck_assert_str_eq(header("Vary"), "Origin, Authorization");
     evd_edge_fixture_close(&fixture);
 }
 END_TEST

@@ -141,7 +141,7 @@ START_TEST(the_operator_has_a_backup_made_into_a_new_directory) {
     ask_backup_into(directory);
     json = evd_edge_expect_problem(&response, 400, "Malformed");
     ck_assert_str_eq(json_string_value(json_object_get(json, "pointer")), "/directory");
-    ck_assert_ptr_nonnull(strstr(json_string_value(json_object_get(json, "detail")), "exists already"));
+    ck_assert_ptr_nonnull(strstr(json_string_value(json_object_get(json, "detail")), "already exists"));
     json_decref(json);
     close_all();
     char *log = evd_edge_fixture_log(&fixture);

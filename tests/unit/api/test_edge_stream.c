@@ -271,9 +271,10 @@ START_TEST(an_old_client_gets_a_view_in_pieces_where_it_can_be_told_that_somethi
     ck_assert(evd_raw_say(&client, "GET " EDGE_SCRIPT "abc HTTP/1.1\r\nHost: x\r\n\r\n"));
     ck_assert(evd_raw_receive(&client, true, &response));
     ck_assert_str_eq(response.body, "a;b;c;");
-    ck_assert(evd_raw_say(&client, "GET " EDGE_SCRIPT "abc HTTP/1.0\r\n\r\n"));
+    ck_assert(evd_raw_say(&client, "GET " EDGE_SCRIPT "ab!c HTTP/1.0\r\n\r\n"));
     ck_assert(evd_raw_receive(&client, true, &response));
-    json_decref(evd_edge_expect_problem(&response, 501, "NotImplemented"));
+    json_decref(evd_edge_expect_problem(&response, 409, "Locked"));
+    expect_counted("requests_total{command=\"Script\",outcome=\"Locked\"}", 1);
     evd_raw_close(&client);
     evd_edge_fixture_close(&fixture);
 }

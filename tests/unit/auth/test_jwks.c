@@ -60,7 +60,7 @@ static const struct row rows[] = {
     {ED ",{" EC_REST, 0, 0, "one of them has no \"kid\""},
     {"{\"kid\":1," ED_REST, 0, 0, "\"kid\" that is not a text"},
     {"{\"kid\":\"\"," ED_REST, 0, 0, "\"kid\" that is not a text"},
-    {"{\"kid\":\"a\",\"kid\":\"b\"," ED_REST, 0, 0, "has a member twice"},
+    {"{\"kid\":\"a\",\"kid\":\"b\"," ED_REST, 0, 0, "has a duplicate member"},
 
     {"{\"d\":\"" ED_X "\"," ED_REST, 0, 0, "Key 1 of the key set is a private key"},
     {ED ",{\"kid\":\"e\",\"d\":\"" EC_X "\"," EC_REST, 0, 0, "Key 2 of the key set is a private key"},
@@ -128,7 +128,7 @@ START_TEST(what_is_no_key_set_is_refused) {
         {"{\"keys\":{}}", "no list \"keys\""},
         {"{\"keys\":null}", "no list \"keys\""},
         {"{\"keys\":[" ED "]}x", "not a JSON object"},
-        {"{\"keys\":[" ED "],\"keys\":[]}", "a member twice"},
+        {"{\"keys\":[" ED "],\"keys\":[]}", "a duplicate member"},
         {"{\"x\":[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]],\"keys\":[" ED "]}", "not a JSON object"},
         {ED, "no list \"keys\""},
     };

@@ -108,7 +108,7 @@ START_TEST(no_file_is_ever_overwritten_and_none_is_left_half_made) {
     struct paths paths = fresh_key(), half = fresh_paths(), target = fresh_paths();
     (void)file_text(paths.private_key, before);
     ck_assert(!evd_mint_key_create(paths.private_key, half.jwks, error));
-    ck_assert_ptr_nonnull(strstr(error, "is there already"));
+    ck_assert_ptr_nonnull(strstr(error, "already exists"));
     (void)file_text(paths.private_key, after);
     ck_assert_str_eq(before, after);
     ck_assert_int_ne(access(half.jwks, F_OK), 0);
@@ -147,8 +147,8 @@ START_TEST(what_is_no_private_key_of_ones_own_is_refused_and_not_quoted) {
         mode_t mode;
         const char *error;
     } rows[] = {
-        {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"d\":\"" RFC_D "\",\"x\":\"" RFC_X "\"}", 0604, "by anybody"},
-        {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"d\":\"" RFC_D "\",\"x\":\"" RFC_X "\"}", 0602, "by anybody"},
+        {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"d\":\"" RFC_D "\",\"x\":\"" RFC_X "\"}", 0604, "to other users"},
+        {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"d\":\"" RFC_D "\",\"x\":\"" RFC_X "\"}", 0602, "to other users"},
         {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"x\":\"" RFC_X "\"}", 0600, "not a private Ed25519 key"},
         {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"d\":\"" RFC_D "\"}", 0600, "not a private Ed25519 key"},
         {"{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"d\":\"" RFC_X "\",\"x\":\"" RFC_X "\"}", 0600, "not a private"},
@@ -215,20 +215,20 @@ START_TEST(claims_that_no_verifier_would_take_are_not_minted) {
     REFUSES(subject, EVD_TEXT("\xFF"), "The subject is not UTF-8 text.");
     REFUSES(scope, too_long, "The scope must have 0 to 1000 bytes.");
     REFUSES(scope, (struct evd_text){0}, "");
-    REFUSES(life_seconds, 0, "A token lives 1 second to 366 days.");
-    REFUSES(life_seconds, -5, "A token lives 1 second to 366 days.");
+    REFUSES(life_seconds, 0, "A token's lifetime must be 1 second to 366 days.");
+    REFUSES(life_seconds, -5, "A token's lifetime must be 1 second to 366 days.");
     REFUSES(life_seconds, EVD_MINT_LIFE_SECONDS, "");
-    REFUSES(life_seconds, EVD_MINT_LIFE_SECONDS + 1, "A token lives 1 second to 366 days.");
+    REFUSES(life_seconds, EVD_MINT_LIFE_SECONDS + 1, "A token's lifetime must be 1 second to 366 days.");
 #undef REFUSES
     static char controls[3 * EVD_MINT_TEXT_BYTES]; /* each is six characters in JSON, eight in base64url */
     memset(controls, 1, sizeof controls);
     claims = plain;
     claims.issuer = claims.audience = (struct evd_text){controls, EVD_MINT_TEXT_BYTES};
-    ck_assert_str_eq(mint_error(key, claims, error), "The claims do not fit into one token.");
+    ck_assert_str_eq(mint_error(key, claims, error), "The claims exceed the token size limit of 8 KiB.");
     claims.audience = EVD_TEXT("evidenced"); /* a payload that just fits, in a token that does not */
     claims.subject = EVD_TEXT("a");
     claims.scope = EVD_TEXT("");
-    ck_assert_str_eq(mint_error(key, claims, error), "The claims do not fit into one token.");
+    ck_assert_str_eq(mint_error(key, claims, error), "The claims exceed the token size limit of 8 KiB.");
     evd_mint_key_close(key);
 }
 END_TEST

@@ -32,7 +32,7 @@ static const struct {
      {HOST, FIELD("Content-Encoding", "identity"), FIELD("Content-Encoding", "gzip")},
      415,
      0},
-    {"chunked", "POST", "HTTP/1.1", {HOST, FIELD("Transfer-Encoding", "Chunked")}, 411, 0},
+    {"chunked", "POST", "HTTP/1.1", {HOST, FIELD("Transfer-Encoding", "Chunked")}, 0, 0},
     {"another coding", "POST", "HTTP/1.1", {HOST, FIELD("Transfer-Encoding", "deflate")}, 501, 0},
     {"no host", "GET", "HTTP/1.1", {FIELD("Accept", "*/*")}, 400, 0},
     {"two hosts", "GET", "HTTP/1.1", {HOST, HOST}, 400, 0},

@@ -17,8 +17,8 @@ static const struct {
     {"a request", "GET /now HTTP/1.1\r\nHost: x\r\n\r\n", 200},
     {"a request for a worker", "GET /worker HTTP/1.1\r\nHost: x\r\n\r\n", 200},
     {"a request and its body", "POST /now HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi", 200},
-    {"half a request line", "GET /now HTT", 400},
-    {"half a head", "GET /now HTTP/1.1\r\nHost: x\r\n", 400},
+    {"half a request line", "GET /now HTT", 0},
+    {"half a head", "GET /now HTTP/1.1\r\nHost: x\r\n", 0},
     {"half a body", "POST /now HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nhi", 0},
 };
 

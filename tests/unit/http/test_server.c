@@ -198,7 +198,6 @@ static const struct {
     int status;
 } refused[] = {
     {"POST /now HTTP/1.1\r\nHost: x\r\nContent-Encoding: gzip\r\nContent-Length: 1\r\n\r\n", 415},
-    {"POST /now HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n", 411},
     {"BREW /now HTTP/1.1\r\nHost: x\r\n\r\n", 501},
     {"GET /%00 HTTP/1.1\r\nHost: x\r\n\r\n", 400},
     {"GET /%zz HTTP/1.1\r\nHost: x\r\n\r\n", 400},
@@ -259,33 +258,33 @@ START_TEST(long_targets_and_large_heads_are_refused_and_closed) {
 }
 END_TEST
 
-START_TEST(cookies_are_of_no_interest_however_many) {
-    static char request[24000];
+static void send_repeated(const char *start, const char *item, int count, const char *end) {
+    ck_assert(evd_raw_say(&client, start));
+    for (int i = 0; i < count; i++)
+        ck_assert(evd_raw_say(&client, item));
+    ck_assert(evd_raw_say(&client, end));
+}
+
+START_TEST(cookies_are_ignored_until_they_exhaust_the_header_memory) {
     open_all();
-    size_t size = (size_t)snprintf(request, sizeof request, "GET /now HTTP/1.1\r\nHost: x\r\nCookie: ");
-    memset(request + size, ';', sizeof request - size);
-    memcpy(request + sizeof request - 4, "\r\n\r\n", 4);
-    for (int i = 0; i < 2; i++) {
-        ck_assert(evd_raw_send(&client, request, sizeof request));
-        expect(200, "GET /now ");
-    }
+    send_repeated("GET /now HTTP/1.1\r\nHost: x\r\nCookie: ", "a=" TRACE TRACE "; ", 180, "z=1\r\n\r\n");
+    expect(200, "GET /now ");
+    send_repeated("GET /now HTTP/1.1\r\nHost: x\r\nCookie: ", "a=b; ", 4000, "z=1\r\n\r\n");
+    expect(431, NULL);
     close_all();
 }
 END_TEST
 
 START_TEST(a_query_of_many_parameters_is_refused_and_does_not_hang) {
-    static char request[8192];
     open_all();
-    memset(request, '&', 3000);
-    memcpy(request, "GET /now?", 9);
-    memcpy(request + 3000, "x HTTP/1.1\r\nHost: x\r\n\r\n", 24);
-    ck_assert(evd_raw_say(&client, request));
-    expect(200, "GET /now ");
-    for (size_t i = 9; i < 3000; i += 2)
-        request[i] = 'a';
-    ck_assert(evd_raw_say(&client, request));
-    expect(400, NULL);
+    send_repeated("GET /now?", "a&", 200, "x HTTP/1.1\r\nHost: x\r\n\r\n");
+    expect(400, "refused: The request exceeds the limit of 64 query parameters.");
+    evd_raw_close(&client);
+    evd_raw_open(&client, app.port);
+    send_repeated("GET /now?", "a&", 1500, "x HTTP/1.1\r\nHost: x\r\n\r\n");
+    ck_assert(evd_raw_drain(&client));
     close_all();
+    ck_assert_uint_eq(app.wholes, 0);
 }
 END_TEST
 
@@ -365,7 +364,8 @@ EVD_TEST_MAIN("http: server", a_request_is_answered_within_the_call_and_the_conn
               who_waits_for_continue_is_told_so_or_refused_before_the_body,
               an_answer_from_the_head_keeps_the_connection_when_little_is_left_to_read,
               refusals_are_the_applications_to_render_and_carry_a_request_id,
-              long_targets_and_large_heads_are_refused_and_closed, cookies_are_of_no_interest_however_many,
+              long_targets_and_large_heads_are_refused_and_closed,
+              cookies_are_ignored_until_they_exhaust_the_header_memory,
               a_query_of_many_parameters_is_refused_and_does_not_hang, a_trace_is_continued_in_the_request_id,
               a_response_that_cannot_be_sent_becomes_an_empty_500, pipelined_requests_are_answered_in_order,
               what_comes_before_a_bad_request_is_answered, an_exhausted_arena_is_a_503)

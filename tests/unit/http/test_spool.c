@@ -36,7 +36,7 @@ static size_t files_there(void) {
 }
 
 START_TEST(a_place_is_zeroed_memory_in_a_file_without_a_name) {
-    struct evd_spooled spooled = {NULL, 0};
+    struct evd_spooled spooled = {.bytes = NULL};
     struct stat status;
     open_all();
     ck_assert_int_eq(stat(directory, &status), 0);
@@ -58,7 +58,7 @@ START_TEST(a_place_is_zeroed_memory_in_a_file_without_a_name) {
 END_TEST
 
 START_TEST(what_all_bodies_take_together_is_bounded) {
-    struct evd_spooled first = {NULL, 0}, second = {NULL, 0}, none = {NULL, 0};
+    struct evd_spooled first = {.bytes = NULL}, second = {.bytes = NULL}, none = {.bytes = NULL};
     open_all();
     ck_assert_int_eq(evd_spool_take(spool, MOST_BYTES + 1, &none), EVD_SPOOL_BUSY);
     ck_assert_int_eq(evd_spool_take(spool, SIZE_MAX, &none), EVD_SPOOL_BUSY);
@@ -81,7 +81,7 @@ static void disk_fails(enum faultfs_call call, int number) {
 }
 
 static void expect(enum evd_spool_status status) {
-    struct evd_spooled spooled = {NULL, 0};
+    struct evd_spooled spooled = {.bytes = NULL};
     ck_assert_int_eq(evd_spool_take(spool, EVD_MIB, &spooled), status);
     ck_assert(status == EVD_SPOOL_OK || spooled.bytes == NULL);
     evd_spool_give_back(spool, &spooled);
@@ -135,7 +135,7 @@ END_TEST
 static void *take_and_give(void *self) {
     (void)self;
     for (int i = 0; i < ROUNDS; i++) {
-        struct evd_spooled spooled = {NULL, 0};
+        struct evd_spooled spooled = {.bytes = NULL};
         enum evd_spool_status status = evd_spool_take(spool, MOST_BYTES / 2, &spooled);
         if (status == EVD_SPOOL_OK) memset(spooled.bytes, 'x', 4096);
         if (status == EVD_SPOOL_FULL || evd_spool_held_bytes(spool) > MOST_BYTES) return spool;

@@ -332,7 +332,7 @@ START_TEST(a_file_in_the_way_of_a_socket_is_left_alone) {
     evd_app_init(&app);
     app.options.listen = where;
     ck_assert_ptr_null(evd_http_server_open(&app.options, error));
-    ck_assert_ptr_nonnull(strstr(error, "no socket"));
+    ck_assert_ptr_nonnull(strstr(error, "not a socket"));
     ck_assert_int_eq(access(where + 5, F_OK), 0);
 }
 END_TEST

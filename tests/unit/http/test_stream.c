@@ -128,27 +128,27 @@ START_TEST(a_body_that_is_cut_although_the_connection_is_to_close_does_not_look_
 }
 END_TEST
 
-START_TEST(an_old_client_gets_a_body_that_ends_with_the_connection) {
+START_TEST(an_http_1_0_stream_has_a_content_length) {
     open_all();
     ck_assert(evd_raw_say(&client, "GET /stream HTTP/1.0\r\nConnection: keep-alive\r\n\r\n"));
     evd_app_give(&app, EVD_TEXT("second;"), false);
     evd_app_give(&app, EVD_TEXT("last"), true);
     ck_assert(evd_raw_receive_to_end(&client, &response));
     ck_assert_str_eq(header("Transfer-Encoding"), "");
-    ck_assert_str_eq(header("Content-Length"), "");
+    ck_assert_str_eq(header("Content-Length"), "17");
     ck_assert_str_eq(response.body, "first;second;last");
     close_all();
     ck_assert_uint_eq(app.ended_sent, 1);
 }
 END_TEST
 
-START_TEST(an_old_clients_connection_is_reset_when_its_body_is_cut) {
+START_TEST(an_http_1_0_stream_that_fails_gets_an_error_status) {
     open_all();
     ck_assert(evd_raw_say(&client, "GET /stream HTTP/1.0\r\n\r\n"));
     evd_app_give(&app, EVD_TEXT("second;"), false);
     evd_app_cut(&app);
-    ck_assert(!evd_raw_receive_to_end(&client, &response));
-    evd_app_wait(&app, &app.ended_unsent, 1);
+    ck_assert(evd_raw_receive(&client, true, &response));
+    ck_assert_int_eq(response.status, 503);
     close_all();
 }
 END_TEST
@@ -232,30 +232,28 @@ START_TEST(who_reads_slowly_is_given_time_for_each_part_however_long_the_whole_t
 }
 END_TEST
 
-START_TEST(an_old_client_that_does_not_read_is_reset) {
+START_TEST(an_old_client_that_does_not_read_gets_a_short_body) {
     static char piece[LARGE_BYTES];
     open_all();
-    read_little();
     ck_assert(evd_raw_say(&client, "GET /stream HTTP/1.0\r\n\r\n"));
     evd_app_give(&app, (struct evd_text){piece, sizeof piece}, true);
     wait_for_patience(REQUEST_MS);
     wait_until_cut();
-    ck_assert(!evd_raw_receive_to_end(&client, &response));
+    ck_assert(!evd_raw_receive(&client, true, &response));
     close_all();
 }
 END_TEST
 
-START_TEST(an_old_client_that_the_library_finds_idle_is_reset_too) {
+START_TEST(an_old_client_that_the_library_finds_idle_gets_a_short_body) {
     static char piece[LARGE_BYTES];
     evd_app_init(&app);
     app.options.idle_seconds = 1;
     evd_app_open(&app);
     evd_raw_open(&client, app.port);
-    read_little();
     ck_assert(evd_raw_say(&client, "GET /stream HTTP/1.0\r\n\r\n"));
     evd_app_give(&app, (struct evd_text){piece, sizeof piece}, true);
     evd_app_wait(&app, &app.ended_unsent, 1); /* a second of the library's own */
-    ck_assert(!evd_raw_receive_to_end(&client, &response));
+    ck_assert(!evd_raw_receive(&client, true, &response));
     close_all();
 }
 END_TEST
@@ -306,11 +304,11 @@ EVD_TEST_MAIN("http: streamed bodies", a_body_comes_in_pieces_and_the_connection
               a_piece_is_seen_before_the_next_one_is_made, many_pieces_given_at_once_arrive_in_order,
               head_of_a_streamed_body_asks_for_no_piece, a_body_that_is_cut_does_not_look_whole,
               a_body_that_is_cut_although_the_connection_is_to_close_does_not_look_whole_either,
-              an_old_client_gets_a_body_that_ends_with_the_connection,
-              an_old_clients_connection_is_reset_when_its_body_is_cut,
+              an_http_1_0_stream_has_a_content_length, an_http_1_0_stream_that_fails_gets_an_error_status,
               a_client_that_leaves_is_noticed_with_the_next_piece,
               who_does_not_read_is_not_produced_for_and_cut_in_the_end,
               who_reads_slowly_is_given_time_for_each_part_however_long_the_whole_takes,
-              an_old_client_that_does_not_read_is_reset, an_old_client_that_the_library_finds_idle_is_reset_too,
+              an_old_client_that_does_not_read_gets_a_short_body,
+              an_old_client_that_the_library_finds_idle_gets_a_short_body,
               streams_go_on_while_a_server_drains_until_they_are_cut,
               a_server_that_closes_cuts_streams_and_waits_for_who_makes_them)
