@@ -31,6 +31,7 @@ static bool on_head(void *self, struct evd_http_exchange *exchange, size_t *ret_
     *ret_body_limit_bytes = EVD_APP_BODY_BYTES;
     if (is_at(exchange, "/none")) *ret_body_limit_bytes = 0;
     if (is_at(exchange, "/upload")) *ret_body_limit_bytes = EVD_APP_LARGE_BODY_BYTES;
+    if (is_at(exchange, "/exhaust")) exchange->application = evd_arena_alloc(&exchange->arena, EVD_APP_LARGE_BYTES);
     if (!is_at(exchange, "/head")) return false;
     *ret_answer =
         (struct evd_http_response){.status = 401, .content_type = "text/plain", .body = EVD_TEXT("who are you?")};

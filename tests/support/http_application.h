@@ -5,6 +5,7 @@
  *   /worker      the same, by a thread of its own
  *   /hold        not answered until evd_app_release
  *   /head        answered 401 from `head`
+ *   /exhaust     allocates 4 MiB in `head`
  *   /large       4 MiB
  *   /broken      a response header that cannot be sent
  *   /stream      a streamed body: `first;`, then what evd_app_give gives. One at a time

@@ -50,9 +50,9 @@ static const struct row rows[] = {
     {ED ",{\"kty\":\"OKP\",\"crv\":\"Ed448\",\"x\":\"AA\"}", 1, 1, NULL},
     {ED ",{\"kty\":\"unheard-of\"}", 1, 1, NULL},
 
-    {"", 0, 0, "no key that checks"},
-    {"{\"kty\":\"oct\",\"k\":\"AAAA\"}", 0, 0, "no key that checks"},
-    {"{\"use\":\"enc\"," ED_REST, 0, 0, "no key that checks"},
+    {"", 0, 0, "no key that verifies"},
+    {"{\"kty\":\"oct\",\"k\":\"AAAA\"}", 0, 0, "no key that verifies"},
+    {"{\"use\":\"enc\"," ED_REST, 0, 0, "no key that verifies"},
     {"7", 0, 0, "Key 1 of the key set is not an object"},
     {"{}", 0, 0, "has no \"kty\""},
     {"{\"kty\":[\"RSA\"]}", 0, 0, "has no \"kty\""},

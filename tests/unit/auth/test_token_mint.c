@@ -121,7 +121,7 @@ START_TEST(no_file_is_ever_overwritten_and_none_is_left_half_made) {
     ck_assert_int_ne(access(target.private_key, F_OK), 0);
 
     ck_assert(!evd_mint_key_create("/nonexistent/key.jwk", half.jwks, error));
-    ck_assert_str_eq(error, "The file /nonexistent/key.jwk cannot be made: No such file or directory.");
+    ck_assert_str_eq(error, "The file /nonexistent/key.jwk cannot be created: No such file or directory.");
 }
 END_TEST
 

@@ -349,7 +349,7 @@ START_TEST(an_exhausted_arena_is_a_503) {
     evd_app_open(&app);
     evd_raw_open(&client, app.port);
     ck_assert_int_eq(evd_raw_get(&client, "/now", &response), 200);
-    ck_assert(evd_raw_say(&client, "POST /upload HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n"));
+    ck_assert(evd_raw_say(&client, "POST /exhaust HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n"));
     expect(503, NULL);
     ck_assert(evd_raw_is_closed(&client));
     close_all();
