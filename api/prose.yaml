@@ -532,11 +532,11 @@ outcomes:
     do: Correct the client.
   RequestTimeout:
     means: The connection is too slow, or broke.
-    when: The request was not there to its last byte in time (15 s unless configured). This version closes the connection without an answer.
+    when: The request did not arrive in time (15 s unless configured, plus 1 s per 64 KiB of body). This version closes the connection without an answer.
     do: Send the same request with the same key.
   LengthRequired:
     means: A fault of the client, not of the person.
-    when: A body without a `Content-Length`, or in chunks.
+    when: The request has neither a `Content-Length` nor a chunked body.
     do: Send the body's length.
   PreconditionFailed:
     means: It was changed meanwhile.

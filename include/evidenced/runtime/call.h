@@ -78,6 +78,7 @@ struct evd_call {
     bool is_background; /* a job or a hidden operation: passes no crash points */
     bool approved;      /* runs as an approved change request, so a Completed stage does not refuse it */
     struct evd_text body;
+    bool body_is_mapped;  /* from the spool: see evd_call_evict_body */
     enum evd_media media; /* of the body */
     struct evd_page page;
     struct evd_options options;
@@ -138,6 +139,9 @@ struct evd_call {
     int64_t place; /* the process's in the fleet, when the attempt began */
     int64_t epoch; /* the fleet's, while the call awaits attempts of other processes */
 };
+
+/** Evicts the pages of a spooled body from memory; pointers into it stay valid. Call it every few MiB read. */
+void evd_call_evict_body(const struct evd_call *call);
 
 /** Memory for what the attempt derives. */
 static inline struct evd_arena *evd_call_arena(struct evd_call *call) {
