@@ -20,9 +20,6 @@ for module in $(cat "$srcdir/mk/libraries"); do
     EVD_CFLAGS="$EVD_CFLAGS $($PKG_CONFIG --cflags $module)"
     EVD_LIBS="$EVD_LIBS $($PKG_CONFIG --libs $module)"
 done
-# libcsv has no pkg-config module; the Makefile links it by name.
-AC_CHECK_HEADER([csv.h], [], [AC_MSG_ERROR([libcsv is missing; run: sh deploy/bootstrap])])
-AC_CHECK_LIB([csv], [csv_parse], [:], [AC_MSG_ERROR([libcsv is missing; run: sh deploy/bootstrap])])
 AC_SUBST([EVD_CFLAGS])
 AC_SUBST([EVD_LIBS])
 AC_CONFIG_FILES([config.mk])

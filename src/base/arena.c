@@ -17,7 +17,20 @@ void evd_arena_init(struct evd_arena *arena, size_t cap_bytes) {
     *arena = (struct evd_arena){.cap_bytes = cap_bytes};
 }
 
+struct evd_arena_cleanup {
+    struct evd_arena_cleanup *older;
+    void (*release)(void *context);
+    void *context;
+};
+
+void evd_arena_defer(struct evd_arena *arena, void (*release)(void *context), void *context) {
+    struct evd_arena_cleanup cleanup = {.older = arena->cleanups, .release = release, .context = context};
+    arena->cleanups = evd_arena_copy(arena, &cleanup, sizeof cleanup);
+}
+
 static void free_blocks_above(struct evd_arena *arena, const struct evd_arena_block *keep) {
+    for (; arena->cleanups != NULL; arena->cleanups = arena->cleanups->older)
+        arena->cleanups->release(arena->cleanups->context);
     while (arena->blocks != keep) {
         struct evd_arena_block *older = arena->blocks->older;
         arena->held_bytes -= sizeof(struct evd_arena_block) + arena->blocks->size_bytes;

@@ -1,6 +1,7 @@
 #include "evidenced/formats/csv_write.h"
 
 #include "evidenced/base/buffer.h"
+#include "formats/scan.h"
 
 void evd_csv_writer_init(struct evd_csv_writer *writer, struct evd_buffer *buffer, bool as_shown) {
     *writer = (struct evd_csv_writer){.buffer = buffer, .as_shown = as_shown};
@@ -10,10 +11,9 @@ void evd_csv_writer_init(struct evd_csv_writer *writer, struct evd_buffer *buffe
 static bool is_plain_number(struct evd_text cell) {
     size_t at = cell.bytes[0] == '-' || cell.bytes[0] == '+', digits = 0, points = 0;
     for (; at < cell.size_bytes; at++) {
-        bool is_digit = cell.bytes[at] >= '0' && cell.bytes[at] <= '9';
-        if (!is_digit && cell.bytes[at] != '.') return false;
-        digits += is_digit;
-        points += !is_digit;
+        if (!is_digit(cell.bytes[at]) && cell.bytes[at] != '.') return false;
+        digits += is_digit(cell.bytes[at]);
+        points += cell.bytes[at] == '.';
     }
     return digits > 0 && points <= 1;
 }
@@ -41,8 +41,8 @@ static bool begins_with_sign(struct evd_text text) {
 /* Would a spreadsheet take the cell for a formula? */
 static bool begins_a_formula(struct evd_text cell) {
     static const struct evd_text spaces[] = {EVD_TEXT_INIT("\t"), EVD_TEXT_INIT("\r"), EVD_TEXT_INIT("\n")};
-    bool begins = begins_with_sign(cell) || begins_with_any(cell, spaces, sizeof spaces / sizeof *spaces);
-    return begins && !is_plain_number(cell);
+    bool starts = begins_with_sign(cell) || begins_with_any(cell, spaces, sizeof spaces / sizeof *spaces);
+    return starts && !is_plain_number(cell);
 }
 
 /* The same of what one would find there that parts columns by semicolons. It would join the next cell to this one, so a
@@ -91,14 +91,27 @@ static struct evd_text cut_part(struct evd_text *rest) {
     return part;
 }
 
-static void add_guarded(struct evd_buffer *out, struct evd_text cell) {
-    if (begins_a_formula(cell)) evd_buffer_add_byte(out, '\'');
-    add_doubled(out, cut_part(&cell));
-    while (cell.size_bytes > 0) {
-        struct evd_text part = cut_part(&cell);
-        if (hides_a_formula(part)) evd_buffer_add_byte(out, '\'');
-        add_doubled(out, part);
+/* `rest` runs from the start of a part to the end of the cell. */
+static bool needs_escape(struct evd_text rest, bool is_first, bool is_reversible) {
+    if (is_reversible) rest = tail(rest, span(rest, "'"));
+    return is_first ? begins_a_formula(rest) : hides_a_formula(rest);
+}
+
+static void add_guarded(struct evd_buffer *out, struct evd_text cell, bool is_reversible) {
+    for (bool is_first = true; cell.size_bytes > 0; is_first = false) {
+        if (needs_escape(cell, is_first, is_reversible)) evd_buffer_add_byte(out, '\'');
+        add_doubled(out, cut_part(&cell));
     }
+}
+
+struct evd_text evd_csv_unescape(struct evd_text cell, struct evd_buffer *storage) {
+    size_t start = storage->size_bytes;
+    if (find_any(cell, "'") == cell.size_bytes) return cell;
+    for (bool is_first = true; cell.size_bytes > 0; is_first = false) {
+        if (needs_escape(cell, is_first, true)) (void)consume(&cell, "'");
+        evd_buffer_add_text(storage, cut_part(&cell));
+    }
+    return tail(evd_buffer_text(storage), start);
 }
 
 void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell) {
@@ -108,7 +121,7 @@ void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell) {
     bool is_quoted = needs_quotes(cell);
     if (is_quoted) evd_buffer_add_byte(out, '"');
     if (writer->as_shown)
-        add_guarded(out, cell);
+        add_guarded(out, cell, writer->is_reversible);
     else
         add_doubled(out, cell);
     if (is_quoted) evd_buffer_add_byte(out, '"');

@@ -1,96 +1,152 @@
-#include "evidenced/formats/references.h"
-
-#include "evidenced/base/arena.h"
-#include "formats/private.h"
+/*
+ * Detects a file's format and hands it to that parser.
+ */
+#include "formats/references_private.h"
 
 #include <assert.h>
 
-static size_t bounded(size_t wanted, size_t house) {
-    return wanted == 0 || wanted > house ? house : wanted;
+enum { DETECTION_LINES = 500, HEADER_BYTES = 4096 };
+
+static bool is_table_header(const struct evd_references *references, struct evd_text line) {
+    size_t known = 0;
+    if (is_among(char_at(line, 0), "%#") || contains(head(line, 8), "  -")) return false;
+    for (line = evd_text_cut(line, HEADER_BYTES); line.size_bytes > 0 && known < 2;) {
+        struct evd_text name = until(line, ",;\t");
+        known += evd_reference_column_is_known(&references->options, name);
+        line = tail(line, name.size_bytes + 1);
+    }
+    return known == 2;
 }
 
-void evd_references_refuse(struct evd_references *references, enum evd_error_code code, struct evd_table_place place,
-                           size_t limit) {
-    if (references->is_refused) return;
-    references->is_refused = true;
-    references->refusal = evd_table_refuse(code, place, limit, references->arena);
+/* The first characteristic line decides, so that a provider's preamble and records quoted in a cell do not. */
+static void open_parser(struct evd_references *references) {
+    struct evd_source *source = references->source;
+    struct evd_text text = strip(evd_text_cut(evd_source_peek(source), EVD_TABLE_RECORD_BYTES));
+    if (begins(text, "<") && (is_letter(char_at(text, 1)) || is_among(char_at(text, 1), "?!"))) {
+        evd_reference_xml_open(references);
+        return;
+    }
+    size_t brackets = span(text, "[{ \t\r\n");
+    if (brackets > 0 && char_at(text, brackets) == '"')
+        evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
+                         "The file is JSON. Export the records as RIS, BibTeX or CSV.");
+    bool in_quotes = false, has_header = false;
+    for (size_t i = 0; i < DETECTION_LINES && text.size_bytes > 0; i++) {
+        struct evd_text line = strip(take_line(&text));
+        const struct evd_dialect *dialect = evd_tagged_detect(line);
+        if (dialect != NULL && !in_quotes) {
+            evd_tagged_open(references, dialect);
+            return;
+        }
+        if (evd_bibtex_detect(line) && !in_quotes) {
+            evd_bibtex_open(references);
+            return;
+        }
+        if (is_table_header(references, line)) break;
+        has_header |= evd_reference_column_is_known(&references->options, until(line, ",;\t"));
+        in_quotes ^= has_header && count_char(line, '"') % 2 == 1;
+    }
+    evd_reference_table_open(references);
+    bool is_no_table = source->failed &&
+                       (source->error.code == EVD_ERROR_NO_HEADER || source->error.code == EVD_ERROR_NO_KNOWN_COLUMN);
+    if (is_no_table && references->options.format == EVD_REFERENCE_RIS)
+        source->error = evd_table_refuse(EVD_ERROR_NO_RECORD, (struct evd_table_place){0}, 0, source->arena);
 }
 
-bool evd_references_is_text(struct evd_references *references, struct evd_text text, struct evd_table_place place) {
-    if (memchr(text.bytes, '\0', text.size_bytes) != NULL)
-        evd_references_refuse(references, EVD_ERROR_NUL_BYTE, place, 0);
-    else if (!evd_text_is_utf8(text))
-        evd_references_refuse(references, EVD_ERROR_INVALID_UTF8, place, 0);
-    return !references->is_refused;
+static void check_mapped_fields(struct evd_references *references) {
+    for (size_t i = 0; i < references->options.mapping_count; i++) {
+        struct evd_text field = references->options.mappings[i].field;
+        struct evd_buffer fields;
+        if (equals(field, "ignore") || evd_reference_field_named(field) < EVD_REFERENCE_FIELDS) continue;
+        evd_buffer_init(&fields, references->source->arena, 0);
+        for (size_t at = 0; at < EVD_REFERENCE_FIELDS; at++)
+            evd_buffer_print(&fields, "%s, ", evd_type_study_row.fields[at].key);
+        evd_source_failf(references->source, EVD_ERROR_UNKNOWN_MEMBER,
+                         "A study has no field \"" EVD_TEXT_FMT "\". Map a column to " EVD_TEXT_FMT "or ignore.",
+                         EVD_TEXT_ARG(evd_table_shown(field)), EVD_TEXT_ARG(evd_buffer_text(&fields)));
+    }
 }
 
-bool evd_references_count_row(struct evd_references *references, int64_t number) {
-    struct evd_table_place place = {.in_lines = references->options.format == EVD_REFERENCE_RIS, .row = number};
-    if (++references->row_count > references->options.limits.rows)
-        evd_references_refuse(references, EVD_ERROR_TOO_MANY_ROWS, place, references->options.limits.rows);
-    return !references->is_refused;
-}
-
-void evd_references_begin_row(struct evd_references *references) {
-    evd_arena_reset(references->rows);
-    evd_given_clear(&references->given);
-}
-
-static struct evd_reference_options resolved(const struct evd_reference_options *options) {
-    struct evd_reference_options all = *options;
-    all.limits.bytes = bounded(options->limits.bytes, EVD_LIMIT_IMPORT_BODY_BYTES);
-    all.limits.rows = bounded(options->limits.rows, EVD_LIMIT_IMPORT_ROWS);
-    all.limits.columns = bounded(options->limits.columns, EVD_LIMIT_IMPORT_COLUMNS);
-    all.limits.cell_bytes = bounded(options->limits.cell_bytes, EVD_LIMIT_IMPORT_CELL_BYTES);
-    return all;
-}
-
-/* The file's first bytes: what it is encoded in. */
-static bool begin(struct evd_references *references, struct evd_text content) {
-    const struct evd_table_place nowhere = {0};
-    if (content.size_bytes > references->options.limits.bytes)
-        evd_references_refuse(references, EVD_ERROR_TOO_MANY_BYTES, nowhere, references->options.limits.bytes);
-    else if (evd_text_starts_with(content, EVD_TEXT("\xFF\xFE")) || evd_text_starts_with(content, EVD_TEXT("\xFE\xFF")))
-        evd_references_refuse(references, EVD_ERROR_UTF16, nowhere, 0);
-    else if (evd_text_starts_with(content, EVD_TEXT("\xEF\xBB\xBF")))
-        references->begin = 3;
-    if (references->is_refused) return false;
-    evd_lines_init(&references->lines, content, references->begin);
-    return true;
+/* Which tags a file has is known only at its end. */
+static void check_mapped_tags(struct evd_references *references) {
+    for (size_t i = 0; i < references->options.mapping_count; i++) {
+        struct evd_table_place place = {.name = strip(references->options.mappings[i].column)};
+        bool found = false;
+        for (size_t at = 0; at < references->builder.column_count; at++)
+            found |= evd_text_equal_ignoring_case(references->builder.columns[at].name, place.name);
+        if (!found) evd_source_fail(references->source, EVD_ERROR_UNKNOWN_COLUMN, place, 0);
+    }
 }
 
 bool evd_references_open(struct evd_text content, const struct evd_reference_options *options, struct evd_arena *arena,
                          struct evd_arena *rows, struct evd_references **ret_references,
                          struct evd_table_refusal *ret_refusal) {
     assert(options->label_count <= EVD_LIMIT_STUDY_LABELS && arena != rows);
+    size_t max_bytes = limit_or(options->limits.bytes, EVD_LIMIT_IMPORT_BODY_BYTES);
+    if (content.size_bytes > max_bytes) {
+        *ret_refusal = evd_table_refuse(EVD_ERROR_TOO_MANY_BYTES, (struct evd_table_place){0}, max_bytes, arena);
+        return false;
+    }
     struct evd_references *references = EVD_NEW(arena, struct evd_references);
-    *references = (struct evd_references){.options = resolved(options), .arena = arena, .rows = rows};
-    references->given.label_count = options->label_count;
-    references->given.labels = EVD_NEW_ARRAY(arena, struct evd_given, options->label_count);
-    references->labels = EVD_NEW_ARRAY(arena, struct evd_study_label, options->label_count);
-    bool can_be_read = begin(references, content) &&
-                       (options->format == EVD_REFERENCE_RIS ? evd_ris_open(references) : evd_table_open(references));
-    if (can_be_read)
-        *ret_references = references;
+    references->options = *options;
+    references->content_bytes = content.size_bytes;
+    references->source = evd_source_open(content, options->encoding, arena);
+    references->builder.options = &references->options;
+    references->builder.arena = arena;
+    references->builder.rows = rows;
+    check_mapped_fields(references);
+    open_parser(references);
+    if (references->source->failed)
+        *ret_refusal = references->source->error;
     else
-        *ret_refusal = references->refusal;
-    return can_be_read;
+        *ret_references = references;
+    return !references->source->failed;
 }
 
 enum evd_references_next evd_references_next(struct evd_references *references, struct evd_reference_row *ret_row,
                                              struct evd_table_refusal *ret_refusal) {
-    enum evd_references_next next = EVD_REFERENCES_REFUSED;
-    if (!references->is_refused)
-        next = references->options.format == EVD_REFERENCE_RIS ? evd_ris_next(references, ret_row)
-                                                               : evd_table_next(references, ret_row);
-    if (next == EVD_REFERENCES_REFUSED) *ret_refusal = references->refusal;
-    return next;
+    size_t max_rows = limit_or(references->options.limits.rows, EVD_LIMIT_IMPORT_ROWS);
+    struct evd_reference_row row = {0};
+    evd_builder_begin(&references->builder);
+    references->at_end = references->at_end || references->source->failed || !references->next(references, &row);
+    struct evd_table_place place = {.in_lines = references->builder.in_lines, .row = row.number};
+    if (references->at_end)
+        check_mapped_tags(references);
+    else if (row.result != EVD_REFERENCE_EMPTY ? ++references->row_count > max_rows
+                                               : ++references->skipped_count > 2 * EVD_LIMIT_IMPORT_ROWS)
+        evd_source_fail(references->source, EVD_ERROR_TOO_MANY_ROWS, place, max_rows);
+    if (references->source->failed) {
+        *ret_refusal = references->source->error;
+        return EVD_REFERENCES_REFUSED;
+    }
+    if (references->at_end) return EVD_REFERENCES_END;
+    *ret_row = row;
+    return EVD_REFERENCES_ROW;
 }
 
 size_t evd_references_offset(const struct evd_references *references) {
-    return references->lines.at;
+    if (references->at_end) return references->content_bytes;
+    return references->table != NULL ? evd_table_offset(references->table) : evd_source_offset(references->source);
 }
 
 char evd_references_delimiter(const struct evd_references *references) {
-    return references->table.delimiter;
+    if (references->table == NULL) return 0;
+    return evd_table_header(references->table)->delimiter;
+}
+
+struct evd_reference_summary evd_references_summary(const struct evd_references *references) {
+    const struct evd_record_builder *builder = &references->builder;
+    struct evd_column_mapping *columns =
+        EVD_NEW_ARRAY(builder->arena, struct evd_column_mapping, builder->column_count);
+    for (size_t i = 0; i < builder->column_count; i++) {
+        const struct evd_column *column = &builder->columns[i];
+        columns[i].column =
+            column->name.size_bytes > 0 ? column->name : evd_text_print(builder->arena, "(column %zu)", i + 1);
+        if (column->label != 0) columns[i].field = EVD_TEXT("label");
+        if (column->read_as != NULL) columns[i].field = evd_text_from(column->read_as);
+    }
+    return (struct evd_reference_summary){.format = references->format,
+                                          .encoding = references->source->encoding,
+                                          .columns = columns,
+                                          .column_count = builder->column_count};
 }

@@ -3,13 +3,6 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 
-struct evd_text evd_table_cut(struct evd_text text, size_t most_bytes) {
-    if (text.size_bytes <= most_bytes) return text;
-    while (most_bytes > 0 && ((uint8_t)text.bytes[most_bytes] & 0xC0) == 0x80)
-        most_bytes--;
-    return (struct evd_text){text.bytes, most_bytes};
-}
-
 /* `Row 12, column 3 (doi): `, `Line 40, TI: `, `"notes": ` or nothing. */
 static void print_place(struct evd_buffer *out, struct evd_table_place place) {
     struct evd_text name = evd_table_shown(place.name);

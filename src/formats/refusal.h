@@ -4,7 +4,7 @@
 #ifndef TABLES_REFUSAL_H
 #define TABLES_REFUSAL_H
 
-#include "evidenced/formats/references.h"
+#include "evidenced/formats/table.h"
 
 /* Where: the parts that are not 0 or without bytes. */
 struct evd_table_place {
@@ -19,12 +19,9 @@ struct evd_table_place {
 struct evd_table_refusal evd_table_refuse(enum evd_error_code code, struct evd_table_place place, size_t limit,
                                           struct evd_arena *arena);
 
-/** The first bytes of a text, cut between characters. Borrows. */
-struct evd_text evd_table_cut(struct evd_text text, size_t most_bytes);
-
 /** A name as a sentence shows it: not too long. Borrows. */
 static inline struct evd_text evd_table_shown(struct evd_text name) {
-    return evd_table_cut(name, 80);
+    return evd_text_cut(name, 80);
 }
 
 #endif

@@ -1,255 +1,324 @@
 /*
- * CSV and TSV by libcsv, a line at a time: a row is taken when its line has been given to the parser and the parser
- * says that the row ended.
- *
- * libcsv allocates for one thing only, the cell it is reading. That buffer is given to it once, from the arena, as
- * large as a cell may be, and it is told that there is no more: so nothing has to be released when an arena ends the
- * attempt, and a cell that does not end stops the parser instead of filling the memory.
- *
- * Where tabs separate columns, some programs quote cells and some write them as they are, quotation marks and all:
- * there a mark that begins a cell opens a quotation only when another one ends that cell.
+ * Finds a table's header, trying each delimiter or sheet, and separates data rows from the rest.
  */
-#include "evidenced/base/arena.h"
-#include "formats/private.h"
+#include "evidenced/formats/csv_write.h"
+#include "formats/table_private.h"
 
-#include <assert.h>
+enum { HEADER_SEARCH_ROWS = 100, LONGEST_NAME_BYTES = 80, VERTICAL_NAMES = 3 };
 
-enum {
-    PIECE_BYTES = 64 * 1024, /* given to the parser at once: it cannot be stopped within */
-    BESIDES_CELL_BYTES = 3,  /* a closing quotation mark, the terminator, and room to look at the byte behind */
-    /* libcsv's states, which its header does not name: */
-    CELL_NOT_BEGUN = 1,  /* and below: a row not begun */
-    MIGHT_HAVE_ENDED = 3 /* behind a quotation mark in a quoted cell */
+static const char delimiters[] = ",;\t|";
+static const char *const delimiter_names[] = {"comma", "semicolon", "tab", "vertical bar"};
+
+bool evd_table_fail(struct evd_table *table, enum evd_error_code code, size_t limit) {
+    struct evd_table_place place = {.row = table->row, .column = table->count + 1};
+    if (table->count < table->header.count) place.name = table->header.names[table->count];
+    return evd_source_fail(table->source, code, place, limit);
+}
+
+bool evd_table_add_cell(struct evd_table *table, struct evd_table_cell cell) {
+    if (cell.text.size_bytes > table->options.max_cell_bytes)
+        return evd_table_fail(table, EVD_ERROR_CELL_TOO_LARGE, table->options.max_cell_bytes);
+    if (has_nul(cell.text)) return evd_table_fail(table, EVD_ERROR_NUL_BYTE, 0);
+    if (table->header.is_export && table->workbook == NULL) cell.text = evd_csv_unescape(cell.text, &table->storage);
+    if (table->count < table->options.max_columns) table->cells[table->count] = cell;
+    table->count++;
+    if (strip(cell.text).size_bytes == 0) return true;
+    table->width = table->count;
+    table->filled++;
+    return true;
+}
+
+static size_t stored_cells(const struct evd_table *table) {
+    return table->count < table->options.max_columns ? table->count : table->options.max_columns;
+}
+
+static struct evd_text cell_text(const struct evd_table *table, size_t column) {
+    return column < stored_cells(table) ? strip(table->cells[column].text) : EVD_TEXT("");
+}
+
+/* The next row that has text. */
+static bool read_row(struct evd_table *table) {
+    do {
+        table->count = table->width = table->filled = table->storage.size_bytes = 0;
+        if (!(table->workbook != NULL ? evd_workbook_read_row(table) : evd_delimited_read_row(table))) return false;
+    } while (table->filled == 0);
+    return true;
+}
+
+static bool is_known(const struct evd_table *table, size_t column) {
+    struct evd_text name = cell_text(table, column);
+    return name.size_bytes > 0 && table->options.is_known(table->options.context, name);
+}
+
+static size_t count_known(const struct evd_table *table) {
+    size_t known = 0;
+    for (size_t i = 0; i < stored_cells(table); i++)
+        known += is_known(table, i);
+    return known;
+}
+
+/* Consume Excel's `sep=;` line. Returns its delimiter, or 0. */
+static char take_sep_line(struct evd_source *source) {
+    struct evd_text text = head(evd_source_peek(source), LONGEST_NAME_BYTES), rest = text, line = take_line(&rest);
+    if (!consume(&line, "sep=") || !is_among(char_at(line, 0), delimiters) || strip(tail(line, 1)).size_bytes > 0)
+        return 0;
+    evd_source_skip(source, text.size_bytes - rest.size_bytes);
+    return line.bytes[0];
+}
+
+/* A layout is the index of a sheet or of a delimiter. */
+static void start_layout(struct evd_table *table, size_t layout) {
+    table->row = 0;
+    if (table->workbook != NULL) {
+        evd_workbook_select(table->workbook, layout);
+        return;
+    }
+    evd_source_rewind(table->source);
+    (void)take_sep_line(table->source);
+    table->header.delimiter = delimiters[layout];
+}
+
+enum confidence { NO_NAME, SINGLE_COLUMN, ONE_NAME, SEVERAL_NAMES };
+
+struct candidate {
+    size_t layout, known;
+    enum confidence confidence;
+    int64_t row; /* with NO_NAME: the first row that has text, or 0 */
+    bool is_vertical;
 };
 
-static const unsigned char no_quote = 0xFF; /* in no text */
+static struct candidate find_header(struct evd_table *table, size_t layout) {
+    struct candidate best = {.layout = layout};
+    size_t leading_names = 0;
+    start_layout(table, layout);
+    for (size_t i = 0; i < HEADER_SEARCH_ROWS && best.confidence != SEVERAL_NAMES && read_row(table); i++) {
+        size_t known = count_known(table);
+        enum confidence confidence = known == 0 ? NO_NAME : table->count == 1 ? SINGLE_COLUMN : ONE_NAME;
+        if (known > (best.is_vertical ? 2U : 1U)) confidence = SEVERAL_NAMES;
+        if (best.row == 0 || confidence > best.confidence)
+            best = (struct candidate){.layout = layout, .known = known, .confidence = confidence, .row = table->row};
+        leading_names += table->filled > 1 && cell_text(table, 0).size_bytes > 2 && is_known(table, 0);
+        best.is_vertical = best.confidence == ONE_NAME && leading_names >= VERTICAL_NAMES;
+    }
+    return best;
+}
 
-static void *no_more(void *cell, size_t size_bytes) {
-    (void)cell;
-    (void)size_bytes;
+static void list_name(struct evd_buffer *list, struct evd_text name) {
+    evd_buffer_print(list, "%s" EVD_TEXT_FMT, list->size_bytes > 0 ? ", " : "", EVD_TEXT_ARG(evd_table_shown(name)));
+}
+
+/* Positive if `a` is the likelier header. Of two rows with one known name each, the earlier wins. */
+static int64_t compare(struct candidate a, struct candidate b) {
+    bool both_weak = a.known == 1 && b.known == 1;
+    if (a.confidence != b.confidence && !(both_weak && a.row != b.row)) return (int)a.confidence - (int)b.confidence;
+    return a.row != b.row ? b.row - a.row : (int64_t)a.known - (int64_t)b.known;
+}
+
+static struct candidate choose_delimiter(struct evd_table *table) {
+    struct evd_source *source = table->source;
+    struct candidate best = {0};
+    struct evd_buffer tied, names;
+    char given = take_sep_line(source);
+    if (table->options.delimiter != 0) given = table->options.delimiter;
+    evd_buffer_init(&tied, source->arena, 0);
+    evd_buffer_init(&names, source->arena, 0);
+    for (size_t i = 0; delimiters[i] != '\0'; i++) {
+        if (given != 0 && given != delimiters[i]) continue;
+        struct candidate found = find_header(table, i);
+        source->failed = false; /* a wrong delimiter causes quoting errors; real ones recur when the rows are read */
+        int64_t order = tied.size_bytes == 0 ? 1 : found.confidence == NO_NAME ? -1 : compare(found, best);
+        if (order < 0) continue;
+        if (order > 0 || (table->options.prefers_tabs && delimiters[i] == '\t')) {
+            best = found;
+            tied.size_bytes = names.size_bytes = 0;
+        }
+        evd_buffer_add_byte(&tied, (uint8_t)delimiters[i]);
+        list_name(&names, evd_text_from(delimiter_names[i]));
+    }
+    if (tied.size_bytes > 1 && best.confidence >= ONE_NAME) {
+        evd_source_failf(source, EVD_ERROR_AMBIGUOUS_DELIMITER, "%s It may be: " EVD_TEXT_FMT ".",
+                         evd_error_code_sentence(EVD_ERROR_AMBIGUOUS_DELIMITER), EVD_TEXT_ARG(evd_buffer_text(&names)));
+        source->error.row = best.row;
+        source->error.candidates = evd_buffer_text(&tied);
+    }
+    return best;
+}
+
+static struct candidate choose_sheet(struct evd_table *table) {
+    struct evd_text wanted = table->options.sheet;
+    const struct evd_sheet *sheet;
+    struct candidate best = {0};
+    struct evd_buffer names;
+    size_t tied = 0;
+    evd_buffer_init(&names, table->source->arena, 0);
+    for (size_t i = 0; (sheet = evd_workbook_sheet(table->workbook, i)) != NULL; i++) {
+        if (sheet->path.size_bytes == 0) continue;
+        list_name(&names, sheet->name);
+        if (wanted.size_bytes > 0 ? !evd_text_equal_ignoring_case(wanted, sheet->name) : sheet->is_hidden) continue;
+        struct candidate found = find_header(table, i);
+        if (tied == 0 || found.confidence > best.confidence) {
+            best = found;
+            tied = 1;
+        } else if (found.confidence == best.confidence && found.confidence != NO_NAME) {
+            tied++;
+        }
+    }
+    if (tied != 1)
+        evd_source_failf(table->source, EVD_ERROR_AMBIGUOUS_SHEET, "%s Choose a sheet: " EVD_TEXT_FMT ".",
+                         tied == 0 ? "The workbook has no such sheet." : "More than one sheet holds a table.",
+                         EVD_TEXT_ARG(evd_buffer_text(&names)));
+    return best;
+}
+
+static struct evd_text copy_name(const struct evd_table *table, size_t column) {
+    return evd_text_copy(table->source->arena, evd_text_cut(cell_text(table, column), EVD_LIMIT_NAME_BYTES));
+}
+
+/* True if the first data rows, at least two, all have exactly one extra cell and it is empty. */
+static bool detect_trailing_delimiter(struct evd_table *table, struct candidate chosen) {
+    size_t columns = 0, rows = 0;
+    bool is_regular = true;
+    start_layout(table, chosen.layout);
+    while (is_regular && rows < HEADER_SEARCH_ROWS && read_row(table)) {
+        if (table->row == chosen.row) columns = table->count;
+        if (table->row <= chosen.row) continue;
+        is_regular = table->count == columns + 1 && table->width <= columns;
+        rows++;
+    }
+    table->source->failed = false; /* an error recurs when its row is read */
+    return is_regular && rows > 1;
+}
+
+static bool read_header(struct evd_table *table, struct candidate chosen) {
+    struct evd_table_header *header = &table->header;
+    struct evd_table_place place = {.row = chosen.row};
+    table->has_trailing_delimiter = table->workbook == NULL && detect_trailing_delimiter(table, chosen);
+    start_layout(table, chosen.layout);
+    while (read_row(table) && table->row < chosen.row)
+        if (table->preamble_count < EVD_TABLE_PREAMBLE_ROWS)
+            table->preamble[table->preamble_count++] = copy_name(table, 0);
+    if (table->source->failed || chosen.row == 0) return evd_source_fail(table->source, EVD_ERROR_NO_HEADER, place, 0);
+    if (chosen.confidence == NO_NAME) return evd_source_fail(table->source, EVD_ERROR_NO_KNOWN_COLUMN, place, 0);
+    if (table->count > table->options.max_columns)
+        return evd_source_fail(table->source, EVD_ERROR_TOO_MANY_COLUMNS, place, table->options.max_columns);
+    header->format = table->workbook != NULL ? "xlsx" : header->delimiter == '\t' ? "tsv" : "csv";
+    header->encoding = table->source->encoding;
+    header->row = chosen.row;
+    header->count = table->count;
+    header->names = EVD_NEW_ARRAY(table->source->arena, struct evd_text, header->count);
+    for (size_t i = 0; i < header->count; i++)
+        header->names[i] = copy_name(table, i);
+    header->has_preamble = table->preamble_count > 0;
+    header->is_vertical = table->is_held = chosen.is_vertical;
+    header->is_export = equals(cell_text(table, 0), "studyId") && equals(cell_text(table, 1), "title") &&
+                        equals(cell_text(table, 2), "abstract");
+    return true;
+}
+
+struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options) {
+    struct evd_table *table = EVD_NEW(source->arena, struct evd_table);
+    *table = (struct evd_table){.source = source, .options = *options};
+    table->options.max_columns = limit_or(options->max_columns, EVD_LIMIT_IMPORT_COLUMNS);
+    table->options.max_cell_bytes = limit_or(options->max_cell_bytes, EVD_LIMIT_IMPORT_CELL_BYTES);
+    table->cells = EVD_NEW_ARRAY(source->arena, struct evd_table_cell, table->options.max_columns);
+    evd_buffer_init(&table->storage, source->arena, 0); /* cells stay valid when it grows: the arena holds old bytes */
+    if (source->is_zip) table->workbook = evd_workbook_open(source);
+    if (source->failed) return NULL;
+    struct candidate chosen = source->is_zip ? choose_sheet(table) : choose_delimiter(table);
+    return !source->failed && read_header(table, chosen) ? table : NULL;
+}
+
+bool evd_table_open(struct evd_text content, const struct evd_table_options *options, struct evd_arena *arena,
+                    struct evd_table **ret_table, struct evd_table_refusal *ret_refusal) {
+    struct evd_source *source = evd_source_open(content, options->encoding, arena);
+    struct evd_table *table = evd_table_from_source(source, options);
+    if (table == NULL)
+        *ret_refusal = source->error;
+    else
+        *ret_table = table;
+    return table != NULL;
+}
+
+static bool repeats_header(const struct evd_table *table) {
+    for (size_t i = 0; i < table->header.count; i++)
+        if (!evd_text_equal_ignoring_case(cell_text(table, i), table->header.names[i])) return false;
+    return true;
+}
+
+static bool is_other_header(const struct evd_table *table) {
+    for (size_t i = 0; i < stored_cells(table); i++) {
+        struct evd_text text = table->cells[i].text;
+        if (text.size_bytes > LONGEST_NAME_BYTES || is_digit(char_at(text, 0))) return false;
+    }
+    size_t known = 0;
+    for (size_t i = 0; i < stored_cells(table); i++)
+        known += cell_text(table, i).size_bytes > 2 && is_known(table, i);
+    return known > 2 || (known == 2 && table->filled == 2);
+}
+
+/* "Total" and nothing else but counts. "Total hip replacement" is a title. */
+static bool is_total(const struct evd_table *table) {
+    bool has_label = false;
+    for (size_t i = 0; i < stored_cells(table); i++) {
+        struct evd_text text = cell_text(table, i);
+        if (text.size_bytes == 0) continue;
+        if (!has_label && !consume(&text, "totals") && !consume(&text, "total") && !consume(&text, "grand total") &&
+            !consume(&text, "subtotal") && !consume(&text, "sum"))
+            return false;
+        has_label = true;
+        while ((text = tail(text, span(text, "0123456789 .,:=()"))).size_bytes > 0) {
+            size_t word = span_letters(text);
+            if (!is_listed(head(text, word), "n|rows|records|studies|references|results|items")) return false;
+            text = tail(text, word);
+        }
+    }
+    return has_label;
+}
+
+static const char *skip_reason(struct evd_table *table) {
+    struct evd_text first = cell_text(table, 0);
+    if (table->header.is_vertical) return NULL;
+    if (repeats_header(table)) return "The row repeats the header.";
+    if (is_total(table)) return "The row is a total.";
+    if (table->filled == 1 && ((first.size_bytes > 2 && span(first, "-=_*") == first.size_bytes) ||
+                               (begins(first, "# ") && table->count < table->header.count)))
+        return "The row is a comment or a rule.";
+    for (size_t i = 0; i < table->preamble_count && table->count < table->header.count && table->filled <= 2; i++)
+        if (first.size_bytes > 0 && evd_text_equal(first, table->preamble[i]))
+            return "The row repeats a line above the header.";
+    if (!table->header.is_export && is_other_header(table))
+        evd_source_fail(table->source, EVD_ERROR_SECOND_HEADER, (struct evd_table_place){.row = table->row}, 0);
     return NULL;
 }
 
-static void take_memory(struct evd_references *references) {
-    struct evd_table *table = &references->table;
-    size_t most = references->options.limits.cell_bytes;
-    size_t left = references->lines.content.size_bytes - references->begin;
-    table->cell_bytes = (left < most ? left : most) + BESIDES_CELL_BYTES;
-    table->cell = evd_arena_alloc(references->arena, table->cell_bytes);
-    table->columns.items = EVD_NEW_ARRAY(references->arena, struct evd_column, references->options.limits.columns);
-}
-
-void evd_table_init(struct evd_references *references, char delimiter) {
-    struct evd_table *table = &references->table;
-    if (table->cell == NULL) take_memory(references);
-    *table = (struct evd_table){.delimiter = delimiter,
-                                .cell = table->cell,
-                                .cell_bytes = table->cell_bytes,
-                                .columns = {.items = table->columns.items}};
-    memset(table->columns.items, 0, references->options.limits.columns * sizeof *table->columns.items);
-    unsigned char strict = delimiter == '\t' ? 0 : CSV_STRICT;
-    (void)csv_init(&table->parser, strict | CSV_STRICT_FINI | CSV_APPEND_NULL | CSV_REPALL_NL);
-    csv_set_delim(&table->parser, (unsigned char)delimiter);
-    csv_set_realloc_func(&table->parser, no_more);
-    table->parser.entry_buf = table->cell;
-    table->parser.entry_size = table->cell_bytes;
-    evd_lines_init(&references->lines, references->lines.content, references->begin);
-}
-
-/* The cell that is being read, or was just read: of the row after the last that ended. */
-static struct evd_table_place place_of(const struct evd_table *table, size_t column) {
-    struct evd_table_place place = {.row = table->row + 1, .column = column + 1};
-    if (!table->in_header && column < table->columns.count) place.name = table->columns.items[column].name;
-    return place;
-}
-
-static void keep(struct evd_references *references, struct evd_given *given, struct evd_text cell, size_t most_bytes,
-                 size_t column) {
-    given->name = references->table.columns.items[column].name;
-    given->column = column + 1;
-    given->too_long = cell.size_bytes > most_bytes;
-    if (!given->too_long) given->text = evd_text_copy(references->rows, cell);
-}
-
-static void keep_cell(struct evd_references *references, struct evd_text cell, size_t column) {
-    const struct evd_column *as = &references->table.columns.items[column];
-    struct evd_given_row *given = &references->given;
-    if (as->has_field && (!as->guessed || evd_reference_guess(as->field, cell, references->rows)))
-        keep(references, &given->fields[as->field], cell, evd_reference_field_bytes(as->field), column);
-    if (as->is_custom_id)
-        keep(references, &given->fields[EVD_REFERENCE_CUSTOM_ID], cell,
-             evd_reference_field_bytes(EVD_REFERENCE_CUSTOM_ID), column);
-    if (as->label != 0) keep(references, &given->labels[as->label - 1], cell, EVD_LIMIT_NAME_BYTES, column);
-}
-
-static void refuse_large(struct evd_references *references, size_t column) {
-    evd_references_refuse(references, EVD_ERROR_CELL_TOO_LARGE, place_of(&references->table, column),
-                          references->options.limits.cell_bytes);
-}
-
-static void on_cell(void *bytes, size_t size_bytes, void *context) {
-    struct evd_references *references = context;
-    struct evd_table *table = &references->table;
-    struct evd_text cell = {bytes, size_bytes};
-    size_t column = table->cells++;
-    if (size_bytes == 0 || references->is_refused) return;
-    if (size_bytes > references->options.limits.cell_bytes) refuse_large(references, column);
-    if (!evd_references_is_text(references, cell, place_of(table, column))) return;
-    cell = evd_text_trim(cell);
-    if (cell.size_bytes == 0) return;
-    table->has_text = true;
-    table->filled = column + 1;
-    if (!table->in_header) {
-        if (column < table->columns.count) keep_cell(references, cell, column);
-    } else if (column < references->options.limits.columns) {
-        table->columns.items[column].name = evd_text_copy(references->arena, evd_table_cut(cell, EVD_LIMIT_NAME_BYTES));
-    }
-}
-
-/* Also called for the LF of a CR LF, whose CR has ended the row: both are given to the parser together. */
-static void on_row(int ended_by, void *context) {
-    struct evd_table *table = &((struct evd_references *)context)->table;
-    (void)ended_by;
-    if (table->row_ended) return;
-    table->row_ended = true;
-    table->row++;
-}
-
-/* Is the quoted cell that is being read never closed? Its end is a run of an odd number of quotation marks. */
-static bool is_never_closed(const struct evd_references *references, size_t from) {
-    struct evd_text content = references->lines.content;
-    bool is_odd = references->table.parser.pstate == MIGHT_HAVE_ENDED;
-    for (size_t at = from; at < content.size_bytes; at++) {
-        if (content.bytes[at] == '"')
-            is_odd = !is_odd;
-        else if (is_odd)
-            return false;
-    }
-    return !is_odd;
-}
-
-/* The parser stopped before the byte at `at`. */
-static void refuse_syntax(struct evd_references *references, size_t at) {
-    struct evd_table *table = &references->table;
-    struct evd_table_place place = place_of(table, table->cells);
-    if (csv_error(&table->parser) == CSV_EPARSE)
-        evd_references_refuse(references, EVD_ERROR_STRAY_QUOTE, place, 0);
-    else if (table->parser.quoted && is_never_closed(references, at))
-        evd_references_refuse(references, EVD_ERROR_UNTERMINATED_QUOTE, place, 0);
-    else
-        refuse_large(references, table->cells);
-}
-
-/* The last row may lack its end; the last cell must not. */
-static void finish(struct evd_references *references) {
-    struct evd_table *table = &references->table;
-    if (table->at_end) return;
-    table->at_end = true;
-    if (csv_fini(&table->parser, on_cell, on_row, references) != 0)
-        evd_references_refuse(references, EVD_ERROR_UNTERMINATED_QUOTE, place_of(table, table->cells), 0);
-}
-
-static size_t parse(struct evd_references *references, struct evd_text piece) {
-    return csv_parse(&references->table.parser, piece.bytes, piece.size_bytes, on_cell, on_row, references);
-}
-
-/* The quotation mark there begins a cell. Does another one end it? Marks within are doubled, so it is the next odd run;
- * what is looked through here holds no other mark that would be looked from again. */
-static bool is_quotation(struct evd_text content, size_t at) {
-    const char *end = content.bytes + content.size_bytes, *mark = content.bytes + at + 1;
-    for (size_t run = 0; run % 2 == 0; mark += run) {
-        mark = memchr(mark, '"', (size_t)(end - mark));
-        if (mark == NULL) return false;
-        for (run = 0; mark + run < end && mark[run] == '"';)
-            run++;
-    }
-    while (mark < end && *mark == ' ')
-        mark++;
-    return mark == end || *mark == '\t' || *mark == '\r' || *mark == '\n';
-}
-
-/* A mark that is part of the text: given to the parser as any other character. */
-static size_t parse_mark(struct evd_references *references, struct evd_text mark) {
-    csv_set_quote(&references->table.parser, no_quote);
-    size_t taken = parse(references, mark);
-    csv_set_quote(&references->table.parser, CSV_QUOTE);
-    return taken;
-}
-
-static size_t through_tab(struct evd_text rest) {
-    const char *tab = memchr(rest.bytes, '\t', rest.size_bytes);
-    return tab == NULL ? rest.size_bytes : (size_t)(tab - rest.bytes) + 1;
-}
-
-/* A cell at a time. The piece lies in the content, up to where its lines were taken. */
-static size_t parse_tabs(struct evd_references *references, struct evd_text piece) {
-    struct evd_text content = references->lines.content;
-    size_t done = 0, taken = 0, wanted = 0;
-    for (; done < piece.size_bytes && taken == wanted; done += taken) {
-        struct evd_text rest = {piece.bytes + done, piece.size_bytes - done};
-        bool begins = references->table.parser.pstate <= CELL_NOT_BEGUN;
-        bool is_text = begins && rest.bytes[0] == '"' && !is_quotation(content, (size_t)(rest.bytes - content.bytes));
-        if (is_text || (begins && rest.bytes[0] == ' ')) /* a mark may follow */
-            rest.size_bytes = 1;
-        else
-            rest.size_bytes = through_tab(rest);
-        wanted = rest.size_bytes;
-        taken = is_text ? parse_mark(references, rest) : parse(references, rest);
-    }
-    return done;
-}
-
-/* Read until a row has ended: false at the end and when the file is refused. */
-bool evd_table_take_row(struct evd_references *references) {
-    struct evd_table *table = &references->table;
-    struct evd_text piece;
-    table->row_ended = table->has_text = false;
-    table->cells = table->filled = 0;
-    while (!table->row_ended && !references->is_refused && !table->at_end) {
-        if (!evd_lines_take(&references->lines, PIECE_BYTES, &piece)) {
-            finish(references);
-            break;
-        }
-        size_t taken = table->delimiter == '\t' ? parse_tabs(references, piece) : parse(references, piece);
-        if (taken != piece.size_bytes) refuse_syntax(references, references->lines.at - piece.size_bytes + taken);
-    }
-    return table->row_ended && !references->is_refused;
-}
-
-/* The next row with text, those without it noted. */
-static bool take_text(struct evd_references *references) {
-    struct evd_table *table = &references->table;
-    for (;;) {
-        evd_references_begin_row(references);
-        if (!evd_table_take_row(references)) return false;
-        if (table->has_text) return true;
-        if (table->first_empty == 0) table->first_empty = table->row;
-    }
-}
-
-static void tell_empty(struct evd_references *references, struct evd_reference_row *ret_row) {
-    struct evd_table *table = &references->table;
-    *ret_row = (struct evd_reference_row){
-        .result = EVD_REFERENCE_EMPTY, .number = table->first_empty, .last_number = table->row - 1};
-    table->first_empty = 0;
-    table->is_held = true;
-}
-
-enum evd_references_next evd_table_next(struct evd_references *references, struct evd_reference_row *ret_row) {
-    struct evd_table *table = &references->table;
-    if (!table->is_held && !take_text(references))
-        return references->is_refused ? EVD_REFERENCES_REFUSED : EVD_REFERENCES_END;
-    if (table->first_empty != 0) {
-        tell_empty(references, ret_row);
-        return EVD_REFERENCES_ROW;
-    }
+enum evd_table_next evd_table_next(struct evd_table *table, struct evd_table_row *ret_row,
+                                   struct evd_table_refusal *ret_refusal) {
+    bool has_row = table->is_held || read_row(table);
+    const char *skipped = has_row ? skip_reason(table) : NULL;
     table->is_held = false;
-    if (!evd_references_count_row(references, table->row)) return EVD_REFERENCES_REFUSED;
-    /* A comma too many moves what stands behind it; a tab at the end of each row is how some programs write. */
-    size_t cells = table->delimiter == '\t' ? table->filled : table->cells;
-    references->given.too_many_cells = cells > table->columns.count;
-    *ret_row =
-        (struct evd_reference_row){.number = table->row, .last_number = table->row, .labels = references->labels};
-    evd_given_judge(&references->given, &references->options, false, references->rows, ret_row);
-    return EVD_REFERENCES_ROW;
+    if (table->source->failed) {
+        *ret_refusal = table->source->error;
+        return EVD_TABLE_REFUSED;
+    }
+    if (!has_row) return EVD_TABLE_END;
+    /* An empty extra cell may come from an unquoted comma, unless the file ends its rows with a delimiter. */
+    bool ignores_empty =
+        table->header.delimiter == '\t' || (table->has_trailing_delimiter && table->count == table->header.count + 1);
+    bool too_many = table->workbook == NULL && (ignores_empty ? table->width : table->count) > table->header.count;
+    while (table->count < table->header.count)
+        table->cells[table->count++] = (struct evd_table_cell){.text = EVD_TEXT("")};
+    *ret_row = (struct evd_table_row){.number = table->row,
+                                      .cells = table->cells,
+                                      .count = stored_cells(table),
+                                      .too_many_cells = too_many,
+                                      .skipped = skipped};
+    return EVD_TABLE_ROW;
+}
+
+const struct evd_table_header *evd_table_header(const struct evd_table *table) {
+    return &table->header;
+}
+
+size_t evd_table_offset(const struct evd_table *table) {
+    return table->workbook != NULL ? evd_workbook_offset(table->workbook) : evd_source_offset(table->source);
 }

@@ -1,4 +1,5 @@
-#include "formats/given.h"
+#include "formats/fields.h"
+#include "formats/scan.h"
 
 /* What is written where there is nothing to write; compared without case. */
 static const struct evd_text none_given[] = {
@@ -28,17 +29,6 @@ bool evd_given_is_none(struct evd_text text) {
     return text.size_bytes == 0 || is_one_of(text, none_given, sizeof none_given / sizeof *none_given);
 }
 
-static bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-
-static size_t digits_in_front(struct evd_text text) {
-    size_t count = 0;
-    while (count < text.size_bytes && is_digit(text.bytes[count]))
-        count++;
-    return count;
-}
-
 static size_t digits_behind(struct evd_text text) {
     size_t count = 0;
     while (count < text.size_bytes && is_digit(text.bytes[text.size_bytes - 1 - count]))
@@ -54,18 +44,31 @@ static int64_t number(const char *digits, size_t count) {
 
 /* `20190503`, as databases write a day. */
 static bool is_day(struct evd_text text) {
-    if (text.size_bytes != 8 || digits_in_front(text) != 8) return false;
+    if (text.size_bytes != 8 || span_digits(text) != 8) return false;
     int64_t month = number(text.bytes + 4, 2), day = number(text.bytes + 6, 2);
     return month <= 12 && day <= 31;
 }
 
 /* What spreadsheets and statistics programs make of a whole number: `2019.0`. */
 struct evd_text evd_given_whole(struct evd_text text) {
-    size_t whole = digits_in_front(text);
+    size_t whole = span_digits(text);
     if (whole == 0 || whole == text.size_bytes || text.bytes[whole] != '.') return text;
     for (size_t i = whole + 1; i < text.size_bytes; i++)
         if (text.bytes[i] != '0') return text;
     return (struct evd_text){text.bytes, whole};
+}
+
+/* The only plausible year inside a text, as in `[2019]` or `3/5/2019 0:00`; otherwise 0. */
+static int64_t embedded_year(struct evd_text text) {
+    int64_t year = 0;
+    for (size_t digits; text.size_bytes > 0; text = tail(text, digits + 1)) {
+        digits = span_digits(text);
+        int64_t found = digits == 4 ? number(text.bytes, digits) : 0;
+        if (found < 1500 || found > 2100) continue;
+        if (year != 0 && year != found) return 0;
+        year = found;
+    }
+    return year;
 }
 
 enum evd_year evd_year_read(struct evd_text text, int64_t *ret_year) {
@@ -73,13 +76,18 @@ enum evd_year evd_year_read(struct evd_text text, int64_t *ret_year) {
     text = evd_given_whole(evd_text_trim(text));
     *ret_year = 0;
     if (evd_given_is_none(text) || is_one_of(text, no_year, sizeof no_year / sizeof *no_year)) return EVD_YEAR_NONE;
-    size_t front = digits_in_front(text);
+    size_t front = span_digits(text);
     if (front == 4 || is_day(text)) {
         year = number(text.bytes, 4);
     } else if (front == text.size_bytes && front < 4) {
         year = number(text.bytes, front);
     } else if (front < text.size_bytes && digits_behind(text) == 4) {
         year = number(text.bytes + text.size_bytes - 4, 4);
+    } else if (text.size_bytes == 5 && is_among(text.bytes[0], "12") && is_among(text.bytes[1], ",. '") &&
+               digits_behind(text) == 3) {
+        year = 1000 * number(text.bytes, 1) + number(text.bytes + 2, 3); /* formatted with a thousands separator */
+    } else {
+        year = embedded_year(text);
     }
     if (year == 0) return EVD_YEAR_MALFORMED;
     *ret_year = year;

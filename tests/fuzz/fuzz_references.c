@@ -60,6 +60,7 @@ static void write_study(struct evd_csv_writer *writer, const struct evd_study_ro
     char year[24];
     texts_of(study, texts);
     (void)snprintf(year, sizeof year, "%lld", (long long)study->year);
+    evd_csv_write_cell(writer, EVD_TEXT("1"));
     for (size_t i = 0; i < TEXTS; i++)
         evd_csv_write_cell(writer, texts[i]);
     evd_csv_write_cell(writer, evd_text_from(year));
@@ -103,7 +104,7 @@ static void read_all(struct reading *reading, struct evd_text content, const str
     struct evd_reference_row row;
     enum evd_references_next next;
     int64_t before = 0;
-    evd_arena_init(&reading->reader, EVD_LIMIT_IMPORT_READER_BYTES);
+    evd_arena_init(&reading->reader, EVD_TABLE_READER_BYTES);
     evd_arena_init(&reading->rows, EVD_LIMIT_IMPORT_ROW_BYTES);
     reading->refused =
         !evd_references_open(content, options, &reading->reader, &reading->rows, &references, &reading->refusal);
@@ -125,7 +126,9 @@ static void reading_done(struct reading *reading) {
 
 static void begin_table(struct evd_csv_writer *writer, struct evd_buffer *out, struct evd_arena *arena) {
     evd_buffer_init(out, arena, 1024);
-    evd_csv_writer_init(writer, out, false);
+    evd_csv_writer_init(writer, out, true);
+    writer->is_reversible = true;
+    evd_csv_write_cell(writer, EVD_TEXT("studyId"));
     for (size_t i = 0; i <= TEXTS; i++)
         evd_csv_write_cell(writer, evd_text_from(names[i]));
     evd_csv_write_end(writer);

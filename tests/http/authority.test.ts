@@ -26,7 +26,7 @@ test('without a token every operation is Unauthenticated, and so is one with a t
 
 test('that there is no token is seen before anything else of the request', async () => {
   for (const { method, path, operation } of commands.filter(one => one.operation.requestBody !== undefined)) {
-    const at = review.filled(path, ids), headers = { 'Content-Type': 'text/plain' };
+    const at = review.filled(path, ids), headers = { 'Content-Type': 'image/png' };
     await review.admin.refused('Unauthenticated', method.toUpperCase(), at, { token: null, text: 'x', headers, key: null });
     assert.equal((await review.admin.refused('UnsupportedMediaType', method.toUpperCase(), at, { text: 'x', headers, key: null })).status, 415, operation.operationId);
   }

@@ -18,6 +18,7 @@ struct evd_arena {
     struct evd_arena_block *blocks; /* newest first */
     size_t cap_bytes;               /* what the blocks may hold together */
     size_t held_bytes;
+    struct evd_arena_cleanup *cleanups;
     jmp_buf *escape; /* borrowed; NULL: exhaustion is a programmer error and aborts */
     int64_t fail_at; /* tests: fail at this allocation, counted down; 0: never */
 };
@@ -42,6 +43,9 @@ void *evd_arena_alloc_array(struct evd_arena *arena, size_t count, size_t size_b
 /** A copy of size_bytes bytes at `from`. */
 void *evd_arena_copy(struct evd_arena *arena, const void *from, size_t size_bytes)
     __attribute__((malloc, returns_nonnull));
+
+/** Call release(context) at the next reset or done, newest first. Register before acquiring: this allocates. */
+void evd_arena_defer(struct evd_arena *arena, void (*release)(void *context), void *context);
 
 /** Memory that is not the arena's ran out on its owner's behalf: leave as the arena itself does. */
 _Noreturn void evd_arena_exhausted(const struct evd_arena *arena);

@@ -19,12 +19,13 @@ struct evd_csv_writer {
     /*
      * As shown in a spreadsheet: a cell that begins with = + - @ TAB or CR (or their full-width forms, which
      * some turn into them) gets an apostrophe in front, so that opening the file runs no formula. The file then no
-     * longer holds the answers byte for byte: never the default. A plain decimal number (`-12.50`, `+3`) stays: it has
+     * longer holds the answers byte for byte. A plain decimal number (`-12.50`, `+3`) stays: it has
      * nothing but digits and one point behind the sign, which evaluates to itself.
      */
     bool as_shown;
-    size_t cells;    /* of the row being written */
-    bool only_empty; /* it has one, without bytes */
+    bool is_reversible; /* also escape text that looks escaped already, so that evd_csv_unescape restores every cell */
+    size_t cells;       /* of the row being written */
+    bool only_empty;    /* it has one, without bytes */
 };
 
 void evd_csv_writer_init(struct evd_csv_writer *writer, struct evd_buffer *buffer, bool as_shown);
@@ -34,5 +35,8 @@ void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell);
 
 /** The row ends. One without cells is an empty line. */
 void evd_csv_write_end(struct evd_csv_writer *writer);
+
+/** Remove the apostrophes that a reversible writer added. The result is `cell`, or is appended to `storage`. */
+struct evd_text evd_csv_unescape(struct evd_text cell, struct evd_buffer *storage);
 
 #endif

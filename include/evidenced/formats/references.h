@@ -1,45 +1,18 @@
 /*
- * Files of references (CSV, TSV, RIS) as studies' rows, one at a time.
+ * Streaming reader for files of references. The format and the encoding are detected from the content;
+ * docs/formats.md lists them and gives the rules.
  *
- * Pure: the content is borrowed and may be a mapped file; memory comes from two arenas, so a jump out of either leaves
- * nothing behind. Nothing is held but one row.
+ * The content is borrowed and may be a mapped file. Two arenas own all resources, so there is nothing to close.
  *
- * A file is refused whole where reading on would be guessing; a row is refused alone where only it is in doubt. Rows
- * come as they are read, so a file may turn out refused after some of them: who must not act on a part of a file reads
- * it once to judge, and again to act. The same content and options always give the same.
- *
- * CSV and TSV are RFC 4180, strictly: a quotation mark inside a cell is doubled and the cell quoted. UTF-8, a byte
- * order mark in front is fine; lines end in LF, CR or CR LF. The header is the first row that is not empty, and it
- * alone decides what separates the columns: the one of `,` `;` and tab that makes two columns or more of which one has
- * a name that is known. Two that do are ambiguous. Rows are not looked at, so semicolons between authors decide
- * nothing. A single column: `,`. A first line `sep=;` is obeyed and not counted, as spreadsheets do. TSV: always a tab.
- *
- * Column names count without case, spaces and punctuation; those that are known are what reference managers and
- * databases write (src/formats/columns.def). Where a column of a better name is there, one of a weaker name for the
- * same field stays unread; two equally good ones are refused. White space around a cell never counts. Digits stay text:
- * no leading zero is lost. Empty rows at the end are ignored, those in the middle reported. A row of more cells than
- * names is refused even if the last are empty, for a comma that lacks its quotation marks may have moved them all; of
- * fewer, those missing are empty.
- *
- * RIS: a record begins with TY and ends with ER, or before the next TY (nothing is lost then); at the end of the file a
- * missing ER is refused, since the file may be cut off. A line that does not begin with `XX  - ` goes on with the one
- * before; the first TY may have one space less, and then all tags do. Unknown tags are skipped, and so are lines
- * without a tag between records, where providers put theirs. All AU and A1 are joined by "; "; otherwise the first that
- * is not empty counts. Which tag is which field: src/formats/ris_fields.c.
- *
- * Identifiers are judged by evidenced/domain/study_identity.h and given as they stand. customId is identity within a
- * project, so it is taken only from what cannot mean two studies: a column of that name, or an accession number that
- * carries its database's mark (WOS:…, 2-s2.0-…, CN-…). Bare `id`, `record_id` and RIS's ID count from 1 in every file:
- * they would match studies that are not the same. They are customId only when the caller says so (options.custom_id).
- *
- * Year: `2019`, `2019.0`, or a date that begins or ends with a year of four digits (`2019/10//`, `May 2019`,
- * `20190503`). What says that there is none (`n.d.`, `in press`, `NA`, 0, …) is no year; anything else is refused.
+ * An unusable side field causes a warning, a doubtful record is refused alone, and an ambiguous or damaged file is
+ * refused whole. That can happen after some rows were returned, so a caller must not commit to them before the end. The
+ * same content and options always give the same result.
  */
 #ifndef EVIDENCED_FORMATS_REFERENCES_H
 #define EVIDENCED_FORMATS_REFERENCES_H
 
 #include "evidenced/base/text.h"
-#include "evidenced/domain/error_codes.h"
+#include "evidenced/formats/table.h"
 #include "evidenced/records/dictionary.h"
 
 #include <stdbool.h>
@@ -48,7 +21,7 @@
 
 struct evd_arena;
 
-/* Which of them a file is. */
+/* What the sender says the file is. It only breaks ties between delimiters and selects the error message. */
 enum evd_reference_format { EVD_REFERENCE_CSV, EVD_REFERENCE_TSV, EVD_REFERENCE_RIS };
 
 /* 0 in any member: the house's bound (EVD_LIMIT_IMPORT_…), which is also the most that can be asked for. */
@@ -56,10 +29,18 @@ struct evd_reference_limits {
     size_t bytes, rows, columns, cell_bytes;
 };
 
+/* A column or tag, and the JSON key of its field in study_row. */
+struct evd_column_mapping {
+    struct evd_text column, field;
+};
+
 struct evd_reference_options {
+    struct evd_text encoding, sheet;           /* an iconv name, an XLSX sheet name; empty: detect */
+    const struct evd_column_mapping *mappings; /* override the known names; the field may be "ignore" */
+    size_t mapping_count;
     enum evd_reference_format format;
     char delimiter; /* CSV: 0 lets the header decide; or ',' ';' '\t' */
-    /* The column (RIS: the tag) to take customId from, and no other. Without bytes: by name, see above. */
+    /* The column (RIS: the tag) to take customId from, and no other. Without bytes: by name. */
     struct evd_text custom_id;
     /*
      * Columns to carry, by distinct names, at most EVD_LIMIT_STUDY_LABELS. RIS: a tag (`KW`, `N1`), or the name in
@@ -71,30 +52,20 @@ struct evd_reference_options {
     struct evd_reference_limits limits;
 };
 
-/* Why, and where. Texts are in the arena of what was refused: the reader's for a file, the row's for a row. */
-struct evd_table_refusal {
-    enum evd_error_code code;
-    struct evd_text message; /* a sentence for the person: what, where, and what to do */
-    int64_t row;             /* as evd_reference_row.number; 0: no row in particular */
-    size_t column;           /* from 1; 0: none in particular, or RIS */
-    struct evd_text name;    /* of the column or tag as the file spells it; the one asked for when it is missing */
-    struct evd_text other;   /* SAME_FIELD_TWICE: the other column's name */
-    /* AMBIGUOUS_DELIMITER: those that would do, a byte each, in the order `,` `;` tab. */
-    struct evd_text candidates;
-};
+enum { EVD_REFERENCE_WARNINGS = 8 }; /* per row */
 
 /* What came of a row. */
 enum evd_reference_result {
     EVD_REFERENCE_READ,    /* `study` and `labels` are what it says */
     EVD_REFERENCE_REFUSED, /* `refusal` says why */
-    EVD_REFERENCE_EMPTY    /* rows `number` to `last_number` are empty; not counted as rows */
+    EVD_REFERENCE_EMPTY    /* rows `number` to `last_number` are empty, or skipped for the reason in refusal.message */
 };
 
 struct evd_reference_row {
     enum evd_reference_result result;
     /*
      * CSV, TSV: the row as a spreadsheet numbers it, the header's included; a cell of several lines is in one row.
-     * RIS: the line the record begins on, from 1.
+     * Tagged formats and BibTeX: the line the record begins on. XML: the number of the record.
      */
     int64_t number, last_number; /* the same but for EVD_REFERENCE_EMPTY and RIS: its last line */
     /* A text without bytes and a year of 0 were not given. Of a refused row: what could be read of it. */
@@ -103,6 +74,8 @@ struct evd_reference_row {
     struct evd_study_label *labels;
     size_t label_count;
     struct evd_table_refusal refusal;
+    struct evd_table_refusal *warnings; /* fields that were left out or shortened */
+    size_t warning_count;
 };
 
 struct evd_references;
@@ -112,7 +85,7 @@ struct evd_references;
  *
  * content  borrowed as long as rows are read
  * options  copied, what it points to is not
- * arena    the reader's own memory, at most EVD_LIMIT_IMPORT_READER_BYTES of it
+ * arena    the reader's own memory, at most EVD_TABLE_READER_BYTES of it
  * rows     for the rows alone: reset at every evd_references_next. One row takes at most EVD_LIMIT_IMPORT_ROW_BYTES
  *
  * True and *ret_references, in the arena, with nothing to close. False and *ret_refusal when the file is refused whole.
@@ -138,5 +111,14 @@ size_t evd_references_offset(const struct evd_references *references);
 
 /** What separates the columns; 0 for RIS. */
 char evd_references_delimiter(const struct evd_references *references);
+
+struct evd_reference_summary {
+    const char *format, *encoding;
+    const struct evd_column_mapping *columns; /* field: empty if the column was not read, "label" if only as a label */
+    size_t column_count;                      /* at most EVD_LIMIT_IMPORT_COLUMNS */
+};
+
+/** How the file was read; complete after the last row. It lives in the reader's arena. */
+struct evd_reference_summary evd_references_summary(const struct evd_references *references);
 
 #endif

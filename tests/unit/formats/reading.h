@@ -14,6 +14,8 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/formats/references.h"
 
+#define TEXT_READER_BYTES (40 * EVD_MIB) /* enough for anything but a large workbook */
+
 /* What a reading holds until it is done. */
 struct reading {
     struct evd_arena reader, rows, told;
@@ -22,6 +24,7 @@ struct reading {
     bool file_refused;
     struct evd_table_refusal refusal; /* the file's */
     char delimiter;
+    struct evd_reference_summary summary;
 };
 
 static inline void tell_text(struct reading *reading, const char *name, struct evd_text text) {
@@ -45,6 +48,13 @@ static inline void tell_study(struct reading *reading, const struct evd_referenc
     tell_text(reading, "openAlexId", study->open_alex_id);
     tell_text(reading, "url", study->url);
     tell_text(reading, "pdf", study->pdf_relative_path);
+    tell_text(reading, "volume", study->volume);
+    tell_text(reading, "issue", study->issue);
+    tell_text(reading, "pages", study->pages);
+    tell_text(reading, "keywords", study->keywords);
+    for (size_t i = 0; i < row->warning_count; i++)
+        evd_buffer_print(&reading->out, " warning %s %zu " EVD_TEXT_FMT, evd_error_code_name(row->warnings[i].code),
+                         row->warnings[i].column, EVD_TEXT_ARG(row->warnings[i].name));
     for (size_t i = 0; i < row->label_count; i++) {
         evd_buffer_add_text(&reading->out, EVD_TEXT(" label:"));
         evd_buffer_add_text(&reading->out, row->labels[i].name);
@@ -76,7 +86,7 @@ static inline void tell_row(struct reading *reading, const struct evd_reference_
         break;
     case EVD_REFERENCE_EMPTY:
         reading->empty++;
-        evd_buffer_add_text(&reading->out, EVD_TEXT(" empty"));
+        evd_buffer_add_text(&reading->out, evd_text_from(row->refusal.message.size_bytes > 0 ? " skipped" : " empty"));
         break;
     }
     evd_buffer_add_byte(&reading->out, '\n');
@@ -97,7 +107,7 @@ static inline void tell_refusal(struct reading *reading) {
 
 static inline void reading_init(struct reading *reading) {
     *reading = (struct reading){0};
-    evd_arena_init(&reading->reader, EVD_LIMIT_IMPORT_READER_BYTES);
+    evd_arena_init(&reading->reader, TEXT_READER_BYTES);
     evd_arena_init(&reading->rows, EVD_LIMIT_IMPORT_ROW_BYTES);
     evd_arena_init(&reading->told, SIZE_MAX);
     evd_buffer_init(&reading->out, &reading->told, 256);
@@ -116,6 +126,7 @@ static inline const char *reading_tell(struct reading *reading, struct evd_text 
             tell_row(reading, &row);
             ck_assert_uint_le(evd_references_offset(references), content.size_bytes);
         }
+        reading->summary = evd_references_summary(references);
         ck_assert_int_eq(evd_references_next(references, &row, &reading->refusal), next);
         if (next == EVD_REFERENCES_END) ck_assert_uint_eq(evd_references_offset(references), content.size_bytes);
     } else {

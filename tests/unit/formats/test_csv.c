@@ -41,7 +41,7 @@ START_TEST(an_ambiguous_delimiter_is_refused_with_its_candidates) {
     static const struct example examples[] = {
         {"title;abstract,doi\nA;B,10.1/x\n", "refused ambiguousDelimiter 1 0 [,;]\n"},
         {"title;abstract\tdoi\n", "refused ambiguousDelimiter 1 0 [;\t]\n"},
-        {"\n\ntitle,x;abstract;y\tz,doi\tpmid\n", "refused ambiguousDelimiter 3 0 [,;\t]\n"},
+        {"\n\ntitle,x;abstract;y\tz,q\tpmid\n", "refused ambiguousDelimiter 3 0 [,;\t]\n"},
     };
     EXPECT_ALL(examples, &csv);
     struct reading reading;
@@ -61,7 +61,7 @@ START_TEST(a_delimiter_that_is_told_is_taken) {
     expect_reading(EVD_TEXT("title;year\nA;2019\n"), &options, "refused noKnownColumn 1 0 \n");
     options.delimiter = '\t';
     expect_reading(EVD_TEXT("title\tyear\nA, B; C\t2019\n"), &options, "2 title=A, B; C year=2019\n");
-    expect_reading(EVD_TEXT("title,doi\tyear,x\nA\t2019\n"), &tsv, "refused noKnownColumn 1 0 \n");
+    expect_reading(EVD_TEXT("title\tx,year\nA, B\t2019\n"), &tsv, "2 title=A, B\n");
     expect_reading(EVD_TEXT("title\tyear\n\"A\tB\"\t2019\n"), &tsv, "2 title=A\tB year=2019\n");
 }
 END_TEST
@@ -73,7 +73,7 @@ START_TEST(a_line_for_spreadsheets_is_obeyed_and_not_counted) {
         {"sep=\t\ntitle\tyear\nA\t2019\n", "2 title=A year=2019\n"},
         {"sep=;", "refused noHeader 0 0 \n"},
         {"sep=", "refused noKnownColumn 1 0 \n"},
-        {"sep=|\ntitle|year\n", "refused noKnownColumn 1 0 \n"},
+        {"sep=|\ntitle|year\nA|2019\n", "2 title=A year=2019\n"},
         {"sep=;title;year\nx;A;2019\n", "2 title=A year=2019\n"}, /* no such line: more stands on it */
     };
     EXPECT_ALL(examples, &csv);
@@ -131,14 +131,16 @@ START_TEST(quoted_cells_hold_delimiters_newlines_and_doubled_quotes) {
 }
 END_TEST
 
-START_TEST(a_quotation_mark_out_of_place_is_refused_where_its_cell_begins) {
+START_TEST(a_quotation_mark_out_of_place_is_text_unless_it_could_merge_cells) {
     static const struct example examples[] = {
-        {"title,year\nA,2019\nStents of 5\" length,2020\n", "2 title=A year=2019\nrefused strayQuote 3 1 title\n"},
-        {"title,abstract\n\"A\" B,\n", "refused strayQuote 2 1 title\n"},
-        {"title,abstract\nA,\"B\" C\n", "refused strayQuote 2 2 abstract\n"},
+        {"title,year\nA,2019\nStents of 5\" length,2020\n",
+         "2 title=A year=2019\n3 title=Stents of 5\" length year=2020\n"},
+        {"title,abstract\n\"A\" B,\n", "2 title=\"A\" B\n"},
+        {"title,abstract\nA,\"B\" C\n", "2 title=A abstract=\"B\" C\n"},
         /* The mark that lacks its end takes in what follows, up to the next one. */
         {"title,year\nA,2019\n\"B,2020\n\"C\",2021\n", "2 title=A year=2019\nrefused strayQuote 3 1 title\n"},
-        {"ti\"tle,year\n", "refused strayQuote 1 1 \n"},
+        {"title,year\n\"The \"B\", a trial\",\"2019\"\n", "2 title=The \"B\", a trial year=2019\n"},
+        {"title,year\n\"A,\"2019\"\n", "refused strayQuote 2 0 \n"},
     };
     EXPECT_ALL(examples, &csv);
 }
@@ -226,21 +228,19 @@ START_TEST(digits_stay_text) {
 }
 END_TEST
 
-START_TEST(bytes_that_are_no_text_are_named_by_row_and_column) {
+START_TEST(encodings_are_detected_or_refused) {
     static const struct example examples[] = {
-        {"title,authors\nA,B\nC,M\xFCller\n", "2 title=A authors=B\nrefused invalidUtf8 3 2 authors\n"},
-        {"title,authors,x\nA,B,\xC3\n", "refused invalidUtf8 2 3 x\n"},
-        {"title,\x80\n", "refused invalidUtf8 1 2 \n"},
-        {"title,authors\nA,\xED\xA0\x80\n", "refused invalidUtf8 2 2 authors\n"},
-        {"title,authors\nA,\xC0\xAF\n", "refused invalidUtf8 2 2 authors\n"},
-        {"title\nA,\xFF\n", "refused invalidUtf8 2 2 \n"}, /* more cells than names; still no text */
-        {"\xFF\xFEt\0i\0", "refused utf16 0 0 \n"},
-        {"\xFE\xFF", "refused utf16 0 0 \n"},
+        {"title,authors\nA,B\nC,M\xFCller\n", "2 title=A authors=B\n3 title=C authors=Müller\n"},
+        {"title\nβ\nM\xFCller\n", "2 title=β\n3 title=Müller\n"},
+        {"title\nM\x9Fller\n", "refused invalidUtf8 0 0 \n"},                /* Mac Roman */
+        {"title\n\xCF\xF0\xE8\xE2\xE5\xF2\n", "refused invalidUtf8 0 0 \n"}, /* Windows-1251 */
+        {"\xFF\xFEt", "refused invalidUtf8 0 0 \n"},
+        {"\xFE\xFF", "refused noHeader 0 0 \n"},
     };
     EXPECT_ALL(examples, &csv);
     expect_reading(EVD_TEXT("title,year\nA,2019\nB\0C,2020\n"), &csv,
                    "2 title=A year=2019\nrefused nulByte 3 1 title\n");
-    expect_reading(EVD_TEXT("t\0i\0t\0l\0e\0\n"), &csv, "refused nulByte 1 1 \n");
+    expect_reading(EVD_TEXT("t\0i\0t\0l\0e\0\n\0A\0"), &csv, "2 title=A\n");
     expect_reading(EVD_TEXT("title,year\nA,2\xC3\xA9\0\n"), &csv, "refused nulByte 2 2 year\n");
 }
 END_TEST
@@ -249,8 +249,8 @@ START_TEST(a_file_without_header_or_known_names_is_refused) {
     static const struct example examples[] = {
         {"", "refused noHeader 0 0 \n"},
         {"\n \n,,\n", "refused noHeader 0 0 \n"},
-        {"Titel,Autoren,Jahr\nA,B,2019\n", "refused noKnownColumn 1 0 \n"},
-        {"Titel;Autoren;Jahr\nA;B;2019\n", "refused noKnownColumn 1 0 \n"},
+        {"What,Who,When\nA,B,2019\n", "refused noKnownColumn 1 0 \n"},
+        {"What;Who;When\nA;B;2019\n", "refused noKnownColumn 1 0 \n"},
         {"\nid,record_id\n1,2\n", "refused noKnownColumn 2 0 \n"},
     };
     EXPECT_ALL(examples, &csv);
@@ -289,7 +289,6 @@ START_TEST(a_place_is_told_in_words) {
     static const struct {
         const char *content, *message;
     } examples[] = {
-        {"title,year\nA,x\n\xFF,2019\n", "Row 3, column 1 (title): The file is not in UTF-8. Save it in UTF-8."},
         {"title,year\n\"", "Row 2, column 1 (title): A cell begins with a quotation mark and nothing ends it."},
         {"title,Primary Title\n",
          "Row 1, column 2 (Primary Title): Two columns mean the same; rename or remove one of them. The other one is "
@@ -313,11 +312,11 @@ EVD_TEST_MAIN("tables: CSV", the_header_alone_decides_what_separates_columns,
               a_line_for_spreadsheets_is_obeyed_and_not_counted, the_delimiter_found_can_be_asked_for,
               lines_end_in_lf_cr_or_both_and_the_last_need_not, a_byte_order_mark_is_no_part_of_the_first_name,
               quoted_cells_hold_delimiters_newlines_and_doubled_quotes,
-              a_quotation_mark_out_of_place_is_refused_where_its_cell_begins,
+              a_quotation_mark_out_of_place_is_text_unless_it_could_merge_cells,
               between_tabs_a_quotation_mark_opens_a_cell_only_if_another_ends_it,
               between_tabs_empty_cells_behind_the_last_name_are_nothing,
               a_quotation_mark_without_end_is_named_by_the_row_it_begins_in, rows_are_counted_as_a_spreadsheet_does,
               empty_rows_are_reported_in_the_middle_and_ignored_at_the_end,
               a_row_of_more_cells_than_names_is_refused_and_one_of_fewer_is_filled_up, digits_stay_text,
-              bytes_that_are_no_text_are_named_by_row_and_column, a_file_without_header_or_known_names_is_refused,
+              encodings_are_detected_or_refused, a_file_without_header_or_known_names_is_refused,
               bounds_are_the_callers_and_never_more_than_the_house_allows, a_place_is_told_in_words)

@@ -116,7 +116,7 @@ START_TEST(every_file_of_the_test_data_is_read_or_refused_with_its_reason) {
     } files[] = {
         {"references/baseline_empty_values.ris", 0, 2, 2, 0},
         {"references/baseline_reference_types.ris", 0, 0, 61, 0},
-        {"references/duplicate_records.csv", ';', 7, 0, 7}, /* `10.1` is no DOI */
+        {"references/duplicate_records.csv", ';', 10, 0, 4}, /* `10.1` is no DOI */
         {"references/generic.csv", ',', 2, 0, 0},
         {"references/generic_labels.csv", ',', 6, 0, 0},
         {"references/generic_semicolon.csv", ';', 2, 0, 0},

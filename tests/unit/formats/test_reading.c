@@ -4,6 +4,7 @@
 #include "reading.h"
 
 #include "evidenced/formats/csv_write.h"
+#include "formats/scan.h"
 
 enum { ROUNDS = 300, MOST_ROWS = 12, MOST_COLUMNS = 6, MOST_CELL = 24 };
 
@@ -86,14 +87,14 @@ static size_t expect_rows(struct evd_text content, const struct grid *grid, size
     struct evd_reference_row row;
     struct evd_table_refusal refusal;
     size_t count = 0;
-    evd_arena_init(&reader, EVD_LIMIT_IMPORT_READER_BYTES);
+    evd_arena_init(&reader, TEXT_READER_BYTES);
     evd_arena_init(&rows, EVD_LIMIT_IMPORT_ROW_BYTES);
     ck_assert(evd_references_open(content, &csv, &reader, &rows, &references, &refusal));
     while (evd_references_next(references, &row, &refusal) == EVD_REFERENCES_ROW) {
         ck_assert_int_eq(row.result, EVD_REFERENCE_READ);
         ck_assert_int_eq(row.number, (int64_t)count + 2);
         for (size_t column = 0; column < grid->columns; column++)
-            ck_assert(evd_text_equal(cell_of(&row.study, column), evd_text_trim(grid->cells[first + count][column])));
+            ck_assert(evd_text_equal(cell_of(&row.study, column), strip(grid->cells[first + count][column])));
         count++;
     }
     evd_arena_done(&reader);
@@ -185,7 +186,7 @@ static bool reads_to_the_end(const char *content, const struct evd_reference_opt
     struct evd_arena reader, rows;
     jmp_buf escape;
     volatile bool finished = false;
-    evd_arena_init(&reader, EVD_LIMIT_IMPORT_READER_BYTES);
+    evd_arena_init(&reader, TEXT_READER_BYTES);
     evd_arena_init(&rows, EVD_LIMIT_IMPORT_ROW_BYTES);
     reader.escape = rows.escape = &escape;
     (of_rows ? &rows : &reader)->fail_at = fail_at;

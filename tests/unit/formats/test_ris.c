@@ -58,9 +58,9 @@ START_TEST(lines_outside_records_are_refused_when_they_have_a_tag_and_skipped_wh
          "\n",
          "5-7 title=A\n10-12 title=B\n"},
         {"TI  - A\nAU  - B\n\nTY  - JOUR\nTI  - C\nER  - \n", "1-2 refused outsideRecord 0 \n4-6 title=C\n"},
-        {"TY  - JOUR\nTI  - A\nER  - \nTI  - B\nAU  - C\nER  - \n", "1-3 title=A\n4-5 refused outsideRecord 0 \n"},
+        {"TY  - JOUR\nTI  - A\nER  - \nTI  - B\nAU  - C\nER  - \n", "1-3 title=A\n4-6 title=B authors=C\n"},
         {"TI  - A\n\n", "refused noRecord 0 0 \n"},
-        {"title,doi\nA,10.1/x\n", "refused noRecord 0 0 \n"},
+        {"title,doi\nA,10.1/x\n", "2 title=A doi=10.1/x\n"},
         {"", "refused noRecord 0 0 \n"},
         {"\xEF\xBB\xBF\n", "refused noRecord 0 0 \n"},
     };
@@ -108,11 +108,11 @@ START_TEST(tags_are_fields_by_preference) {
         {"L1  - files/1/Moe.pdf", "title=A pdf=files/1/Moe.pdf"},
         {"L1  - https://a.example/1.pdf", "title=A url=https://a.example/1.pdf"},
         {"L1  - internal-pdf://1/Moe.pdf", "title=A"},
-        {"KW  - one\nC9  - two\nZZ  - three\nSP  - 1", "title=A"},
+        {"KW  - one\nC9  - two\nZZ  - three\nSP  - 1", "title=A pages=1 keywords=one"},
     };
     for (size_t i = 0; i < sizeof records / sizeof *records; i++)
         expect_record(records[i].content, records[i].reads);
-    expect_reading(EVD_TEXT("TY  - JOUR\nT1  - B\nBT  - C\nER  -\n"), &ris, "1-4 title=B\n");
+    expect_reading(EVD_TEXT("TY  - JOUR\nT1  - B\nBT  - C\nER  -\n"), &ris, "1-4 title=B journal=C\n");
 }
 END_TEST
 
@@ -124,8 +124,8 @@ START_TEST(identifiers_are_found_where_programs_put_them) {
         {"UR  - https://doi.org/10.1/x", "title=A doi=https://doi.org/10.1/x url=https://doi.org/10.1/x"},
         {"M3  - 10.1/other\nDO  - 10.1/x", "title=A doi=10.1/x"},
         {"N1  - see 10.1/x\nN1  - 10.1/x", "title=A"}, /* a note may be of another study */
-        {"C2  - PMID: 12", "title=A pmid=PMID: 12"},
-        {"N1  - PMID: 12", "title=A pmid=PMID: 12"},
+        {"C2  - PMID: 12", "title=A pmid=12"},
+        {"N1  - PMID: 12", "title=A pmid=12"},
         {"C3  - PUBMED 12,EMBASE 34", "title=A pmid=12"},
         {"UR  - https://pubmed.ncbi.nlm.nih.gov/12/",
          "title=A pmid=https://pubmed.ncbi.nlm.nih.gov/12/ url=https://pubmed.ncbi.nlm.nih.gov/12/"},
@@ -145,18 +145,18 @@ START_TEST(identifiers_are_found_where_programs_put_them) {
 }
 END_TEST
 
-START_TEST(a_record_is_refused_by_its_first_line_and_the_tag) {
+START_TEST(a_problem_names_the_first_line_and_the_tag) {
     static const struct example examples[] = {
-        {"\nTY  - JOUR\nTI  - A\nDO  - nowhere\nER  - \n", "2-5 refused malformedIdentifier 0 DO\n"},
-        {"TY  - JOUR\nTI  - A\nY1  - soon\nER  - \n", "1-4 refused malformedYear 0 Y1\n"},
+        {"\nTY  - JOUR\nTI  - A\nDO  - nowhere\nER  - \n", "2-5 title=A warning malformedIdentifier 0 DO\n"},
+        {"TY  - JOUR\nTI  - A\nY1  - soon\nER  - \n", "1-4 title=A warning malformedYear 0 Y1\n"},
         {"TY  - JOUR\nAB  - A\nPY  - 2019\nER  - \n", "1-4 refused neitherTitleNorIdentifier 0 \n"},
-        {"TY  - JOUR\nTI  - A\nER  -\nTY  - JOUR\nTI  - M\xFCller\n", "1-3 title=A\nrefused invalidUtf8 5 0 \n"},
+        {"TY  - JOUR\nTI  - A\nER  -\nTY  - JOUR\nTI  - M\x9Fller\n", "refused invalidUtf8 0 0 \n"},
     };
     EXPECT_ALL(examples, &ris);
     expect_reading(EVD_TEXT("TY  - JOUR\nTI  - \0\n"), &ris, "refused nulByte 2 0 \n");
     struct reading reading;
     (void)reading_tell(&reading, evd_text_from(examples[3].content), &ris);
-    ck_assert(evd_text_equal(reading.refusal.message, EVD_TEXT("Line 5: The file is not in UTF-8. Save it in UTF-8.")));
+    ck_assert(evd_text_starts_with(reading.refusal.message, EVD_TEXT("Line 5: The file is not in UTF-8,")));
     reading_done(&reading);
 }
 END_TEST
@@ -179,7 +179,7 @@ START_TEST(labels_are_tags_or_what_stands_behind_a_name_in_a_note) {
                  "N1  - ASReviewed\nN1  - Exclusion Reason: none = \nER  - \n"
                  "TY  - JOUR\nTI  - B\nN1  - Reference Type: Abstract\nN1  - ASReview_\nER  - \n"),
         &options,
-        "1-9 title=A label:ASReview=relevant; again label:kw=one; two label:Exclusion reason=none =\n"
+        "1-9 title=A keywords=one; two label:ASReview=relevant; again label:kw=one; two label:Exclusion reason=none =\n"
         "10-14 title=B label:Reference Type=Abstract\n");
 }
 END_TEST
@@ -214,8 +214,8 @@ START_TEST(what_is_joined_has_the_bounds_of_its_field) {
             add_many(&out, "ER  - \n", 1);
             (void)reading_tell(&reading, evd_buffer_text(&out), &options);
             bool fits = values[i].most == SIZE_MAX || more == 0;
-            ck_assert_uint_eq(reading.read, fits);
-            ck_assert_uint_eq(reading.refused, !fits);
+            ck_assert_uint_eq(reading.read, 1);
+            ck_assert_int_eq(strstr((const char *)reading.out.bytes, "warning fieldTooLong") == NULL, fits);
             if (!fits) ck_assert_ptr_nonnull(strstr((const char *)reading.out.bytes, values[i].tag));
             reading_done(&reading);
             evd_arena_done(&arena);
@@ -235,7 +235,8 @@ START_TEST(a_value_of_many_lines_has_the_bound_of_its_field) {
         add_many(&out, "N2  - 1\nER  - \n", 1);
         struct reading reading;
         (void)reading_tell(&reading, evd_buffer_text(&out), &ris);
-        ck_assert_uint_eq(reading.read, lines == 5999); /* 8 and 10 a line: 59,998 and 60,008 */
+        bool fits = strstr((const char *)reading.out.bytes, "warning fieldTooLong") == NULL;
+        ck_assert_int_eq(fits, lines == 5999); /* 8 and 10 a line: 59,998 and 60,008 */
         reading_done(&reading);
         evd_arena_done(&arena);
     }
@@ -247,8 +248,8 @@ START_TEST(records_have_a_bound) {
     expect_reading(EVD_TEXT("TY  - JOUR\nTI  - A\nER  - \n"), &options, "1-3 title=A\n");
     expect_reading(EVD_TEXT("TY  - JOUR\nTI  - A\nTY  - JOUR\nER  - \n"), &options,
                    "1-2 title=A\nrefused tooManyRows 3 0 \n");
-    expect_reading(EVD_TEXT("TI  - x\nTY  - JOUR\nTI  - A\nER  - \n"), &options,
-                   "1 refused outsideRecord 0 \nrefused tooManyRows 2 0 \n");
+    expect_reading(EVD_TEXT("TI  - x\n\nTY  - JOUR\nTI  - A\nER  - \n"), &options,
+                   "1 refused outsideRecord 0 \nrefused tooManyRows 3 0 \n");
 }
 END_TEST
 
@@ -257,6 +258,6 @@ EVD_TEST_MAIN("tables: RIS", a_record_goes_from_ty_to_er,
               lines_outside_records_are_refused_when_they_have_a_tag_and_skipped_when_not,
               the_first_record_decides_how_tags_are_spaced, a_line_without_tag_goes_on_with_the_one_before,
               tags_are_fields_by_preference, identifiers_are_found_where_programs_put_them,
-              a_record_is_refused_by_its_first_line_and_the_tag, custom_id_is_the_tag_that_was_asked_for,
+              a_problem_names_the_first_line_and_the_tag, custom_id_is_the_tag_that_was_asked_for,
               labels_are_tags_or_what_stands_behind_a_name_in_a_note, what_is_joined_has_the_bounds_of_its_field,
               a_value_of_many_lines_has_the_bound_of_its_field, records_have_a_bound)

@@ -3,7 +3,7 @@
  */
 #include "reading.h"
 
-#include "formats/given.h"
+#include "formats/fields.h"
 
 static const struct evd_reference_options csv = {.format = EVD_REFERENCE_CSV};
 
@@ -85,8 +85,7 @@ START_TEST(a_weaker_name_gives_way_and_two_equal_ones_are_refused) {
     expect_row("doi,so,t2", "10.1/x,B,C", "journal=B doi=10.1/x"); /* the first of the weak ones */
     expect_reading(EVD_TEXT("title,year,Title\n"), &csv, "refused sameFieldTwice 1 3 Title also title\n");
     expect_reading(EVD_TEXT("doi,x,DOI\n"), &csv, "refused sameFieldTwice 1 3 DOI also doi\n");
-    expect_reading(EVD_TEXT("title,year,publication year\n"), &csv,
-                   "refused sameFieldTwice 1 3 publication year also year\n");
+    expect_row("title,publication year,year", "A,2018,2019", "title=A year=2019");
     /* Two columns nobody reads may have one name. */
     expect_row("title,notes,notes,,", "A,1,2,3,4", "title=A");
 }
@@ -95,7 +94,7 @@ END_TEST
 START_TEST(a_year_is_found_in_what_people_and_programs_write) {
     static const struct {
         const char *cell;
-        int year; /* 0: none, -1: refused */
+        int year; /* 0: none, -1: a warning */
     } cells[] = {
         {"2019", 2019},
         {" 2019 ", 2019},
@@ -124,6 +123,9 @@ START_TEST(a_year_is_found_in_what_people_and_programs_write) {
         {"2019a", 2019},
         {"2019 (online)", 2019},
         {"c2019", 2019},
+        {"[2019]", 2019},
+        {"3/5/2019 0:00", 2019},
+        {"2.019", 2019},
         {"", 0},
         {"  ", 0},
         {"n.d.", 0},
@@ -164,7 +166,7 @@ START_TEST(a_year_is_found_in_what_people_and_programs_write) {
         char row[100], reads[100] = "title=A";
         (void)snprintf(row, sizeof row, "A,%s", cells[i].cell);
         if (cells[i].year > 0) (void)snprintf(reads, sizeof reads, "title=A year=%d", cells[i].year);
-        if (cells[i].year < 0) (void)snprintf(reads, sizeof reads, "refused malformedYear 2 Year");
+        if (cells[i].year < 0) (void)snprintf(reads, sizeof reads, "title=A warning malformedYear 2 Year");
         expect_row("title,Year", row, reads);
     }
 }
@@ -211,23 +213,23 @@ START_TEST(a_row_needs_a_title_or_an_identifier) {
 }
 END_TEST
 
-START_TEST(an_identifier_is_given_as_it_stands_and_refused_when_it_is_none) {
+START_TEST(an_identifier_is_given_as_it_stands_and_left_out_when_it_is_none) {
     static const char ones[] = "11111111111111111111111111111111111111111"; /* 41 */
     expect_row("title,doi", "A,https://doi.org/10.1000/ABC", "title=A doi=https://doi.org/10.1000/ABC");
-    expect_row("title,doi", "A,10.1", "refused malformedIdentifier 2 doi");
-    expect_row("title,x,doi", "A,,nothing", "refused malformedIdentifier 3 doi");
-    expect_row("title,PMID", "A,PMC12", "refused malformedIdentifier 2 PMID");
-    expect_row("title,openalex_id", "A,A12", "refused malformedIdentifier 2 openalex_id");
-    expect_row("title,customId", "A,\"a\nb\"", "refused malformedIdentifier 2 customId");
+    expect_row("title,doi", "A,10.1", "title=A warning malformedIdentifier 2 doi");
+    expect_row("title,x,doi", "A,,nothing", "title=A warning malformedIdentifier 3 doi");
+    expect_row("title,PMID", "A,PMC12", "title=A warning malformedIdentifier 2 PMID");
+    expect_row("title,openalex_id", "A,A12", "title=A warning malformedIdentifier 2 openalex_id");
+    expect_row("title,customId", "A,\"a\nb\"", "title=A warning malformedIdentifier 2 customId");
     /* The first in the order of a study's members, not of the columns. */
-    expect_row("pmid,doi,title", "x,y,A", "refused malformedIdentifier 2 doi");
+    expect_row("pmid,doi,title", "x,y,", "refused malformedIdentifier 2 doi");
     /* No longer in its normal form than the study's own member holds. */
     expect_row("title,pmid", &ones[1], "title=1111111111111111111111111111111111111111");
     char row[100];
     (void)snprintf(row, sizeof row, "A,%s", &ones[1]);
     expect_row("title,pmid", row, "title=A pmid=1111111111111111111111111111111111111111");
     (void)snprintf(row, sizeof row, "A,%s", ones);
-    expect_row("title,pmid", row, "refused malformedIdentifier 2 pmid");
+    expect_row("title,pmid", row, "title=A warning malformedIdentifier 2 pmid");
 }
 END_TEST
 
@@ -239,7 +241,7 @@ START_TEST(what_other_programs_write_where_an_identifier_is_missing_is_none) {
         expect_row("title,doi,pmid,customId", row, "title=A");
     }
     expect_row("title,pmid", "A,12345678.0", "title=A pmid=12345678"); /* in a column where another is missing */
-    expect_row("title,pmid", "A,1.5", "refused malformedIdentifier 2 pmid");
+    expect_row("title,pmid", "A,1.5", "title=A warning malformedIdentifier 2 pmid");
     expect_row("title,customId", "A,0", "title=A customId=0");
 }
 END_TEST
@@ -295,8 +297,12 @@ START_TEST(a_field_holds_what_a_study_row_holds_and_not_a_byte_more) {
         ck_assert_uint_eq(reading.read, 1);
         ck_assert_uint_gt(reading.out.size_bytes, fields[i].most);
         reading_done(&reading);
-        (void)snprintf(expected, sizeof expected, "2 refused fieldTooLong 3 %s\n", fields[i].name);
-        expect_reading(filled(&arena, fields[i].before, 'a', fields[i].most + 1), &options, expected);
+        (void)snprintf(expected, sizeof expected, " %s fieldTooLong 3 %s", i == 0 ? "refused" : "warning",
+                       fields[i].name);
+        const char *result =
+            reading_tell(&reading, filled(&arena, fields[i].before, 'a', fields[i].most + 1), &options);
+        ck_assert_ptr_nonnull(strstr(result, expected));
+        reading_done(&reading);
         evd_arena_done(&arena);
     }
 }
@@ -313,21 +319,23 @@ START_TEST(a_cell_nobody_reads_may_be_longer_than_any_field) {
 }
 END_TEST
 
-START_TEST(a_refused_row_says_what_could_be_read_of_it) {
+START_TEST(an_unusable_side_field_causes_a_warning) {
     struct evd_arena arena, rows;
     struct evd_references *references;
     struct evd_reference_row row;
     struct evd_table_refusal refusal;
-    evd_arena_init(&arena, EVD_LIMIT_IMPORT_READER_BYTES);
+    evd_arena_init(&arena, TEXT_READER_BYTES);
     evd_arena_init(&rows, EVD_LIMIT_IMPORT_ROW_BYTES);
     ck_assert(
         evd_references_open(EVD_TEXT("title,year,doi\nA,20l9,10.1/x"), &csv, &arena, &rows, &references, &refusal));
     ck_assert_int_eq(evd_references_next(references, &row, &refusal), EVD_REFERENCES_ROW);
-    ck_assert_int_eq(row.result, EVD_REFERENCE_REFUSED);
+    ck_assert_int_eq(row.result, EVD_REFERENCE_READ);
+    ck_assert_uint_eq(row.warning_count, 1);
     ck_assert(evd_text_equal(row.study.title, EVD_TEXT("A")));
     ck_assert(evd_text_equal(row.study.doi, EVD_TEXT("10.1/x")));
     ck_assert_int_eq(row.study.year, 0);
-    ck_assert(evd_text_equal(row.refusal.message, EVD_TEXT("Row 2, column 2 (year): This is not a year.")));
+    ck_assert(evd_text_equal(row.warnings[0].message,
+                             EVD_TEXT("Row 2, column 2 (year): This is not a year. The value was left out.")));
     evd_arena_done(&arena);
     evd_arena_done(&rows);
 }
@@ -344,7 +352,11 @@ START_TEST(the_fields_are_the_members_of_a_study_row_in_their_order) {
                                                            [EVD_REFERENCE_PMID] = "pmid",
                                                            [EVD_REFERENCE_OPEN_ALEX_ID] = "openAlexId",
                                                            [EVD_REFERENCE_URL] = "url",
-                                                           [EVD_REFERENCE_PDF_RELATIVE_PATH] = "pdfRelativePath"};
+                                                           [EVD_REFERENCE_PDF_RELATIVE_PATH] = "pdfRelativePath",
+                                                           [EVD_REFERENCE_VOLUME] = "volume",
+                                                           [EVD_REFERENCE_ISSUE] = "issue",
+                                                           [EVD_REFERENCE_PAGES] = "pages",
+                                                           [EVD_REFERENCE_KEYWORDS] = "keywords"};
     ck_assert_uint_eq(evd_type_study_row.field_count, EVD_REFERENCE_FIELDS);
     for (size_t i = 0; i < EVD_REFERENCE_FIELDS; i++) {
         const struct evd_field *field = &evd_type_study_row.fields[i];
@@ -375,8 +387,8 @@ EVD_TEST_MAIN("tables: rows", names_are_known_without_case_spaces_and_punctuatio
               a_weaker_name_gives_way_and_two_equal_ones_are_refused, a_year_is_found_in_what_people_and_programs_write,
               a_column_that_may_hold_something_else_is_read_only_where_it_does_not,
               numbers_that_every_file_counts_from_1_are_no_identity_unless_told, a_row_needs_a_title_or_an_identifier,
-              an_identifier_is_given_as_it_stands_and_refused_when_it_is_none,
+              an_identifier_is_given_as_it_stands_and_left_out_when_it_is_none,
               what_other_programs_write_where_an_identifier_is_missing_is_none, labels_are_carried_as_they_stand,
               a_field_holds_what_a_study_row_holds_and_not_a_byte_more,
-              a_cell_nobody_reads_may_be_longer_than_any_field, a_refused_row_says_what_could_be_read_of_it,
+              a_cell_nobody_reads_may_be_longer_than_any_field, an_unusable_side_field_causes_a_warning,
               the_fields_are_the_members_of_a_study_row_in_their_order, the_codes_are_distinct_names_with_sentences)

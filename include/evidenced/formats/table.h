@@ -1,0 +1,84 @@
+/*
+ * Streaming reader for tables as people save them: CSV, TSV and XLSX, detected from the content.
+ *
+ * It finds the encoding, the delimiter, the sheet and the header row, and marks rows that are not data. It does not
+ * know what the columns mean. docs/formats.md has the rules. The arena owns all resources, so there is nothing to
+ * close.
+ */
+#ifndef EVIDENCED_FORMATS_TABLE_H
+#define EVIDENCED_FORMATS_TABLE_H
+
+#include "evidenced/base/limits.h"
+#include "evidenced/base/text.h"
+#include "evidenced/domain/error_codes.h"
+
+#define EVD_TABLE_RECORD_BYTES   (4 * EVD_MIB)    /* one row, line or BibTeX entry */
+#define EVD_TABLE_STRINGS_BYTES  (256 * EVD_MIB)  /* a workbook's shared strings, which are held in memory */
+#define EVD_TABLE_INFLATED_BYTES (1024 * EVD_MIB) /* all parts of a workbook, inflated */
+#define EVD_TABLE_READER_BYTES   (EVD_TABLE_STRINGS_BYTES + 128 * EVD_MIB) /* cap for a reader's arena */
+
+/* An error or warning with its position. */
+struct evd_table_refusal {
+    enum evd_error_code code;
+    struct evd_text message;    /* for the user: where, what, and how to fix it */
+    int64_t row;                /* row or line, from 1; 0: none */
+    size_t column;              /* from 1; 0: none */
+    struct evd_text name;       /* of the column or tag */
+    struct evd_text other;      /* SAME_FIELD_TWICE: the other column's name */
+    struct evd_text candidates; /* AMBIGUOUS_DELIMITER: the possible delimiters, one byte each */
+};
+
+struct evd_table_options {
+    /* Does the caller understand this column name? The header is the first row with such names. */
+    bool (*is_known)(const void *context, struct evd_text name);
+    const void *context;
+    char delimiter;                     /* 0: detect */
+    bool prefers_tabs;                  /* decides when the header allows several delimiters */
+    struct evd_text encoding, sheet;    /* an iconv name, a sheet name; empty: detect */
+    size_t max_columns, max_cell_bytes; /* 0: EVD_LIMIT_IMPORT_COLUMNS, EVD_LIMIT_IMPORT_CELL_BYTES */
+};
+
+struct evd_table_cell {
+    struct evd_text text; /* UTF-8, not trimmed; an XLSX date is YYYY-MM-DD */
+    bool lost_digits;     /* an XLSX number with a fraction or more than 15 digits: unusable as an identifier */
+};
+
+struct evd_table_header {
+    const char *format, *encoding; /* format: "csv", "tsv" or "xlsx" */
+    char delimiter;                /* 0 for XLSX */
+    int64_t row;
+    struct evd_text *names; /* trimmed */
+    size_t count;
+    bool has_preamble; /* there is text above the header */
+    bool is_vertical;  /* the names run down the first column, so the header row is also returned as data */
+    bool is_export;    /* our own references export: formula escapes are removed from its cells */
+};
+
+/* Empty rows are not returned. */
+struct evd_table_row {
+    int64_t number;               /* as a spreadsheet shows it */
+    struct evd_table_cell *cells; /* valid until the next call */
+    size_t count;                 /* at least the header's count: short rows are padded */
+    bool too_many_cells;          /* an unquoted delimiter may have shifted the cells */
+    const char *skipped;          /* NULL for data; otherwise a sentence that says why the row is not data */
+};
+
+enum evd_table_next { EVD_TABLE_ROW, EVD_TABLE_END, EVD_TABLE_REFUSED };
+
+struct evd_table;
+
+/** Read up to the header. Borrows `content`, which may be a mapped file. False and *ret_refusal if it is unreadable. */
+bool evd_table_open(struct evd_text content, const struct evd_table_options *options, struct evd_arena *arena,
+                    struct evd_table **ret_table, struct evd_table_refusal *ret_refusal)
+    __attribute__((warn_unused_result));
+
+const struct evd_table_header *evd_table_header(const struct evd_table *table);
+
+/** The next row. A refusal applies to the whole file. The caller limits the number of rows. */
+enum evd_table_next evd_table_next(struct evd_table *table, struct evd_table_row *ret_row,
+                                   struct evd_table_refusal *ret_refusal) __attribute__((warn_unused_result));
+
+/** Approximate position in the content, in bytes. */
+size_t evd_table_offset(const struct evd_table *table);
+
+#endif

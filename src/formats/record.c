@@ -1,0 +1,278 @@
+#include "formats/record.h"
+
+#include <assert.h>
+
+enum { LONGEST_PMID = 8, RESERVED_COLUMNS = 100 };
+
+static size_t max_bytes(enum evd_reference_field field) {
+    return field == EVD_REFERENCE_YEAR || field >= EVD_REFERENCE_FIELDS ? EVD_LIMIT_NAME_BYTES
+                                                                        : evd_type_study_row.fields[field].max;
+}
+
+static struct evd_text value_of(const struct evd_record_builder *builder, enum evd_reference_field field) {
+    return evd_buffer_text(&builder->slots[field].value);
+}
+
+static bool is_named(const struct evd_column *column, struct evd_text name) {
+    return column->name.size_bytes > 0 && evd_text_equal_ignoring_case(column->name, strip(name));
+}
+
+/* A mapped column is read only as its field, and a mapped field only from its column. */
+static struct evd_column describe_column(const struct evd_record_builder *builder, struct evd_text name) {
+    const struct evd_reference_options *options = builder->options;
+    struct evd_column column = {.name = name};
+    for (size_t i = 0; i < options->mapping_count; i++)
+        column.is_mapped |= is_named(&column, options->mappings[i].column);
+    if (!column.is_mapped) evd_vocabulary_rank(builder->vocabulary, name, column.ranks);
+    for (size_t i = 0; i < options->mapping_count; i++) {
+        enum evd_reference_field field = evd_reference_field_named(options->mappings[i].field);
+        if (field < EVD_REFERENCE_FIELDS && column.ranks[field] != EVD_RANK_MAPPED)
+            column.ranks[field] = is_named(&column, options->mappings[i].column) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
+    }
+    if (options->custom_id.size_bytes > 0)
+        column.ranks[EVD_REFERENCE_CUSTOM_ID] = is_named(&column, options->custom_id) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
+    for (size_t i = 0; i < options->label_count && column.label == 0; i++)
+        if (is_named(&column, options->labels[i])) column.label = i + 1;
+    return column;
+}
+
+struct evd_column *evd_builder_new_column(struct evd_record_builder *builder, struct evd_text name) {
+    assert(builder->column_count < EVD_LIMIT_IMPORT_COLUMNS);
+    builder->columns[builder->column_count] = describe_column(builder, evd_text_copy(builder->arena, name));
+    return &builder->columns[builder->column_count++];
+}
+
+static void clear_slots(struct evd_slot *slots, size_t count, struct evd_arena *arena) {
+    for (size_t i = 0; i < count; i++) {
+        if (slots[i].value.bytes == NULL) evd_buffer_init(&slots[i].value, arena, 0);
+        slots[i] = (struct evd_slot){.value = slots[i].value};
+        slots[i].value.size_bytes = 0;
+    }
+}
+
+void evd_builder_begin(struct evd_record_builder *builder) {
+    evd_arena_reset(builder->rows);
+    clear_slots(builder->slots, EVD_REFERENCE_SLOTS, builder->arena);
+    clear_slots(builder->labels, builder->options->label_count, builder->arena);
+}
+
+static void set_problem(struct evd_slot *slot, const struct evd_column *column, enum evd_error_code code) {
+    slot->problem_column = column;
+    slot->problem = code;
+}
+
+/* Text past the limit is cut, a list between its items. */
+static void append(struct evd_slot *slot, const struct evd_column *column, const char *separator, struct evd_text value,
+                   size_t limit) {
+    if (slot->problem_column != NULL || value.size_bytes == 0) return;
+    size_t used = slot->value.size_bytes;
+    if ((used == 0 ? 0 : used + strlen(separator)) + value.size_bytes > limit) {
+        set_problem(slot, column, EVD_ERROR_FIELD_TOO_LONG);
+        if (used > 0) return;
+        value = strip(evd_text_cut(value, limit));
+    }
+    if (used > 0) evd_buffer_add_text(&slot->value, evd_text_from(separator));
+    evd_buffer_add_text(&slot->value, value);
+}
+
+/* What joins repeated values; NULL if only the first counts. */
+static const char *separator_of(enum evd_reference_field field) {
+    if (field == EVD_REFERENCE_ABSTRACT) return "\n";
+    return field == EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_KEYWORDS || field == EVD_REFERENCE_DATABASE ? "; "
+                                                                                                                : NULL;
+}
+
+static void store(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_column *column,
+                  uint8_t rank, struct evd_text value) {
+    struct evd_slot *slot = &builder->slots[field];
+    const char *separator = separator_of(field);
+    bool is_better = slot->rank == EVD_RANK_NONE || rank < slot->rank;
+    if (value.size_bytes == 0 || (!is_better && (rank > slot->rank || separator == NULL))) return;
+    if (!is_better && field == EVD_REFERENCE_ABSTRACT && evd_text_equal(value, value_of(builder, field))) return;
+    /* Part of an identifier or link is of no use. */
+    bool too_long = value.size_bytes > max_bytes(field) && field >= EVD_REFERENCE_CUSTOM_ID &&
+                    field <= EVD_REFERENCE_PDF_RELATIVE_PATH;
+    evd_arena_reset(builder->rows); /* only scratch space until the record is finished */
+    if (too_long || !evd_reference_is_valid(field, value, builder->rows)) {
+        enum evd_error_code malformed =
+            field == EVD_REFERENCE_YEAR ? EVD_ERROR_MALFORMED_YEAR : EVD_ERROR_MALFORMED_IDENTIFIER;
+        if (rank < EVD_RANK_GUESS && slot->rank == EVD_RANK_NONE)
+            set_problem(slot, column, too_long ? EVD_ERROR_FIELD_TOO_LONG : malformed);
+        return;
+    }
+    if (is_better)
+        clear_slots(slot, 1, builder->arena);
+    else if (field < EVD_REFERENCE_FIELDS)
+        slot->column->read_as = evd_type_study_row.fields[field].key;
+    slot->rank = rank;
+    slot->column = column;
+    append(slot, column, separator == NULL ? "" : separator, value, max_bytes(field));
+}
+
+/* `title: a%0Ab`, from our RIS export. Only ASCII is ever encoded. */
+static void add_exact_note(struct evd_record_builder *builder, struct evd_column *column, struct evd_text note) {
+    struct evd_text key = until(note, ":"), value = tail(note, key.size_bytes + 1);
+    enum evd_reference_field field = evd_reference_field_named(key);
+    struct evd_buffer *decoded = &builder->slots[EVD_REFERENCE_NOTE].value;
+    decoded->size_bytes = 0;
+    for (size_t at = 0; at < value.size_bytes; at++) {
+        int high = hex_value(char_at(value, at + 1)), low = hex_value(char_at(value, at + 2));
+        bool is_escape = value.bytes[at] == '%' && high >= 0 && high < 8 && low >= 0 && high + low > 0;
+        evd_buffer_add_byte(decoded, (uint8_t)(is_escape ? high * 16 + low : value.bytes[at]));
+        if (is_escape) at += 2;
+    }
+    if (field < EVD_REFERENCE_FIELDS) store(builder, field, column, EVD_RANK_MAPPED, strip(evd_buffer_text(decoded)));
+}
+
+/* A note may hold a label: `ASReview_relevant`, `Exclusion reason: no control group`. */
+static void add_note(struct evd_record_builder *builder, struct evd_column *column, struct evd_text note) {
+    for (size_t i = 0; i < builder->options->label_count; i++) {
+        struct evd_text name = strip(builder->options->labels[i]), rest = strip(tail(note, name.size_bytes));
+        if (evd_text_equal_ignoring_case(head(note, name.size_bytes), name) && is_among(char_at(rest, 0), "_:="))
+            append(&builder->labels[i], column, "; ", strip(tail(rest, 1)), EVD_LIMIT_NAME_BYTES);
+    }
+    if (consume(&note, EVD_EXACT_NOTE)) add_exact_note(builder, column, note);
+}
+
+void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value) {
+    value = strip(value);
+    if (value.size_bytes == 0) return;
+    if (column->label != 0) append(&builder->labels[column->label - 1], column, "; ", value, EVD_LIMIT_NAME_BYTES);
+    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_SLOTS; field++) {
+        uint8_t rank = column->ranks[field];
+        bool is_guess = rank >= EVD_RANK_GUESS;
+        if (rank == EVD_RANK_NONE || (is_guess && builder->is_exact)) continue;
+        /* An unlabelled DOI in a note may be that of another study. */
+        if (field == EVD_REFERENCE_DOI && column->ranks[EVD_REFERENCE_NOTE] != EVD_RANK_NONE && !begins(value, "doi:"))
+            continue;
+        if (field == EVD_REFERENCE_NOTE) {
+            add_note(builder, column, value);
+        } else if (field == EVD_REFERENCE_GIVEN_NAME) {
+            append(&builder->slots[EVD_REFERENCE_AUTHORS], column, ", ", value, max_bytes(EVD_REFERENCE_AUTHORS));
+            column->read_as = "authors";
+        } else {
+            store(builder, field, column, rank,
+                  builder->is_exact ? value : evd_reference_clean(field, value, is_guess));
+        }
+    }
+}
+
+void evd_builder_add_named(struct evd_record_builder *builder, struct evd_text name, struct evd_text value) {
+    static const uint8_t unranked[EVD_REFERENCE_SLOTS] = {0};
+    name = evd_table_shown(name);
+    for (size_t i = 0; i < builder->column_count; i++) {
+        if (!evd_text_equal_ignoring_case(builder->columns[i].name, name)) continue;
+        evd_builder_add(builder, &builder->columns[i], value);
+        return;
+    }
+    /* Unknown names must not use up the room for known ones. */
+    struct evd_column column = describe_column(builder, name);
+    bool is_read = column.label != 0 || memcmp(column.ranks, unranked, sizeof unranked) != 0;
+    if (builder->column_count + (is_read ? 0 : RESERVED_COLUMNS) < EVD_LIMIT_IMPORT_COLUMNS)
+        evd_builder_add(builder, evd_builder_new_column(builder, name), value);
+}
+
+/* The same tags hold other numbers, such as a PMCID, in other databases' records. */
+static void derive_pmid(struct evd_record_builder *builder) {
+    struct evd_text database = value_of(builder, EVD_REFERENCE_DATABASE), url = value_of(builder, EVD_REFERENCE_URL);
+    enum evd_reference_field from = EVD_REFERENCE_PUBMED_NUMBER;
+    if (contains(database, "scopus") || contains(url, "scopus"))
+        from = EVD_REFERENCE_SCOPUS_NUMBER;
+    else if (contains(database, "embase") || contains(url, "embase"))
+        from = EVD_REFERENCE_EMBASE_NUMBER;
+    else if (!contains(database, "pubmed") && !contains(database, "medline") && !contains(database, "nlm") &&
+             !contains(database, "cmedm") && !contains(database, "mdc") && !contains(database, "mnh"))
+        return; /* the last three: MEDLINE at EBSCO */
+    else if (!evd_builder_has(builder, from))
+        from = EVD_REFERENCE_EMBASE_NUMBER; /* Embase's MEDLINE records */
+    struct evd_text number = value_of(builder, from);
+    if (number.size_bytes <= LONGEST_PMID)
+        store(builder, EVD_REFERENCE_PMID, builder->slots[from].column, UINT8_MAX, number);
+}
+
+static void derive_fields(struct evd_record_builder *builder) {
+    struct evd_slot *slots = builder->slots;
+    struct evd_text first = value_of(builder, EVD_REFERENCE_PAGES), last = value_of(builder, EVD_REFERENCE_END_PAGE);
+    if (first.size_bytes > 0 && last.size_bytes > 0 && !contains(first, "-") && !contains(first, "–") &&
+        !evd_text_equal(first, last)) {
+        append(&slots[EVD_REFERENCE_PAGES], slots[EVD_REFERENCE_END_PAGE].column, "-", last,
+               max_bytes(EVD_REFERENCE_PAGES));
+        slots[EVD_REFERENCE_END_PAGE].column->read_as = "pages";
+    }
+    /* A book's title is the container of a chapter, but not of the book itself. */
+    if (slots[EVD_REFERENCE_JOURNAL].rank > EVD_RANK_MAPPED &&
+        slots[EVD_REFERENCE_JOURNAL].column == slots[EVD_REFERENCE_TITLE].column)
+        clear_slots(&slots[EVD_REFERENCE_JOURNAL], 1, builder->arena);
+    if (!evd_builder_has(builder, EVD_REFERENCE_PMID)) derive_pmid(builder);
+}
+
+static struct evd_table_refusal describe_problem(const struct evd_record_builder *builder, const struct evd_slot *slot,
+                                                 int64_t row, size_t limit) {
+    struct evd_table_place place = {.in_lines = builder->in_lines,
+                                    .row = row,
+                                    .column = slot->problem_column->number,
+                                    .name = slot->problem_column->name};
+    return evd_table_refuse(slot->problem, place, slot->problem == EVD_ERROR_FIELD_TOO_LONG ? limit : 0, builder->rows);
+}
+
+static void add_warning(const struct evd_record_builder *builder, struct evd_reference_row *row,
+                        const struct evd_slot *slot, size_t limit) {
+    if (slot->problem_column == NULL || row->warning_count == EVD_REFERENCE_WARNINGS) return;
+    if (row->warnings == NULL)
+        row->warnings = EVD_NEW_ARRAY(builder->rows, struct evd_table_refusal, EVD_REFERENCE_WARNINGS);
+    struct evd_table_refusal warning = describe_problem(builder, slot, row->number, limit);
+    warning.message = evd_text_print(builder->rows, EVD_TEXT_FMT " The value was %s.", EVD_TEXT_ARG(warning.message),
+                                     slot->value.size_bytes > 0 ? "shortened" : "left out");
+    row->warnings[row->warning_count++] = warning;
+}
+
+void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_reference_row *row,
+                        enum evd_error_code code) {
+    row->result = EVD_REFERENCE_REFUSED;
+    row->warning_count = 0;
+    row->refusal = evd_table_refuse(code, (struct evd_table_place){.in_lines = builder->in_lines, .row = row->number},
+                                    0, builder->rows);
+}
+
+/* A study needs a whole title or a valid identifier. */
+static void check_identity(const struct evd_record_builder *builder, struct evd_reference_row *row) {
+    enum evd_reference_field cause = EVD_REFERENCE_TITLE;
+    if (builder->slots[cause].problem_column == NULL) {
+        if (evd_builder_has(builder, EVD_REFERENCE_TITLE)) return;
+        for (enum evd_reference_field field = EVD_REFERENCE_CUSTOM_ID; evd_reference_is_identifier(field); field++) {
+            if (evd_builder_has(builder, field)) return;
+            if (builder->slots[cause].problem_column == NULL) cause = field;
+        }
+    }
+    evd_builder_refuse(builder, row, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER);
+    if (builder->slots[cause].problem_column != NULL)
+        row->refusal = describe_problem(builder, &builder->slots[cause], row->number, max_bytes(cause));
+}
+
+struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, int64_t first, int64_t last) {
+    struct evd_reference_row row = {.result = EVD_REFERENCE_READ, .number = first, .last_number = last};
+    derive_fields(builder);
+    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
+        const struct evd_field *declared = &evd_type_study_row.fields[field];
+        struct evd_column *column = builder->slots[field].column;
+        struct evd_text value = value_of(builder, field);
+        add_warning(builder, &row, &builder->slots[field], max_bytes(field));
+        if (value.size_bytes == 0) continue;
+        if (column != NULL && (column->read_as == NULL || builder->slots[field].rank < EVD_RANK_GUESS))
+            column->read_as = declared->key;
+        if (field == EVD_REFERENCE_YEAR)
+            (void)evd_year_read(value, &row.study.year);
+        else
+            memcpy((char *)&row.study + declared->offset, &value, sizeof value);
+    }
+    row.labels = EVD_NEW_ARRAY(builder->rows, struct evd_study_label, builder->options->label_count);
+    for (size_t i = 0; i < builder->options->label_count; i++) {
+        struct evd_text value = evd_buffer_text(&builder->labels[i].value);
+        add_warning(builder, &row, &builder->labels[i], EVD_LIMIT_NAME_BYTES);
+        if (value.size_bytes > 0)
+            row.labels[row.label_count++] =
+                (struct evd_study_label){.name = builder->options->labels[i], .value = value};
+    }
+    check_identity(builder, &row);
+    return row;
+}

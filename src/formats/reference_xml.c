@@ -1,0 +1,117 @@
+/*
+ * References from PubMed XML and EndNote XML. Each element that holds text becomes a value named `parent/element`.
+ */
+#include "formats/references_private.h"
+#include "formats/xml.h"
+
+enum { NAME_BYTES = 40, VALUE_BYTES = 256 * 1024 };
+
+static const struct schema {
+    const char *format, *roots, *records;
+    const struct evd_vocabulary *vocabulary;
+} schemas[] = {
+    {"pubmed-xml", "PubmedArticleSet|PubmedBookArticleSet|PubmedArticle", "PubmedArticle|PubmedBookArticle",
+     &evd_vocabulary_pubmed_xml},
+    {"endnote-xml", "xml|records", "record", &evd_vocabulary_endnote_xml},
+};
+
+struct xml_parser {
+    const struct schema *schema;
+    struct evd_xml *xml;
+    struct evd_xml_event event;
+    char names[EVD_XML_DEPTH + 1][2 * NAME_BYTES + 2]; /* of the open elements, by depth */
+    struct evd_buffer value;
+};
+
+/* EndNote exports control characters that were pasted into it, although XML forbids them. */
+static size_t read_source(void *context, char *buffer, size_t size_bytes) {
+    struct evd_text text = head(evd_source_peek(context), size_bytes);
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        buffer[i] = text.bytes[i];
+        if ((uint8_t)buffer[i] < ' ' && !is_among(buffer[i], "\r\n")) buffer[i] = ' ';
+    }
+    evd_source_skip(context, text.size_bytes);
+    return text.size_bytes;
+}
+
+/* Indentation collapses to one space. A CR was written as a character reference, and is a real line break. */
+static void add_text(struct evd_buffer *value, struct evd_text text) {
+    if (value->size_bytes >= VALUE_BYTES) return;
+    size_t size = value->size_bytes;
+    (void)evd_buffer_extend(value, text.size_bytes);
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        uint8_t c = text.bytes[i] == '\r' ? '\n' : text.bytes[i] == '\n' ? ' ' : (uint8_t)text.bytes[i];
+        if (c != ' ' || (size > 0 && value->bytes[size - 1] > ' ')) value->bytes[size++] = c;
+    }
+    value->size_bytes = size;
+}
+
+static void enter_element(struct xml_parser *parser) {
+    const struct evd_xml_event *event = &parser->event;
+    struct evd_text type = evd_xml_attribute(event, equals(event->text, "ELocationID") ? "EIdType" : "IdType");
+    struct evd_text label = evd_xml_attribute(event, "Label");
+    (void)snprintf(parser->names[event->depth], sizeof *parser->names, EVD_TEXT_FMT "%s" EVD_TEXT_FMT,
+                   EVD_TEXT_ARG(evd_text_cut(event->text, NAME_BYTES)), type.size_bytes > 0 ? "/" : "",
+                   EVD_TEXT_ARG(evd_text_cut(type, NAME_BYTES)));
+    parser->value.size_bytes = 0;
+    if (!is_listed(label, "|UNLABELLED"))
+        evd_buffer_print(&parser->value, EVD_TEXT_FMT ": ", EVD_TEXT_ARG(evd_table_shown(label)));
+}
+
+/* Add all the text from the current event to the end of the element at `depth`. */
+static void read_value(struct evd_references *references, struct xml_parser *parser, size_t depth) {
+    char name[2 * sizeof *parser->names];
+    const char *parent = parser->names[depth - 1];
+    do {
+        if (parser->event.kind == EVD_XML_TEXT) add_text(&parser->value, parser->event.text);
+    } while (evd_xml_next_in(parser->xml, depth, &parser->event));
+    if (snprintf(name, sizeof name, "%s%s%s", parent, parent[0] == '\0' ? "" : "/", parser->names[depth]) > 0)
+        evd_builder_add_named(&references->builder, evd_text_from(name), evd_buffer_text(&parser->value));
+    parser->value.size_bytes = 0;
+}
+
+static bool next_record(struct evd_references *references, struct evd_reference_row *ret_row) {
+    struct xml_parser *parser = references->parser;
+    struct evd_xml_event *event = &parser->event;
+    while (!evd_xml_starts(event, parser->schema->records))
+        if (!evd_xml_next(parser->xml, event)) return false;
+    size_t depth = event->depth;
+    parser->names[depth][0] = '\0';
+    while (evd_xml_next_in(parser->xml, depth, event)) {
+        /* These describe other publications and people. */
+        if (evd_xml_starts(event, "ReferenceList|CommentsCorrectionsList") ||
+            equals(evd_xml_attribute(event, "Type"), "editors"))
+            evd_xml_skip(parser->xml, event->depth);
+        else if (event->depth > depth + 1 && evd_xml_starts(event, "style|i|b|u|sub|sup|em|p|math"))
+            read_value(references, parser, event->depth - 1);
+        else if (event->kind == EVD_XML_START)
+            enter_element(parser);
+        else if (event->kind == EVD_XML_TEXT && event->depth > depth && strip(event->text).size_bytes > 0)
+            read_value(references, parser, event->depth);
+    }
+    /* Exports are often a single line, so records are numbered like rows. */
+    int64_t number = (int64_t)references->row_count + 1;
+    *ret_row = evd_builder_finish(&references->builder, number, number);
+    return true;
+}
+
+void evd_reference_xml_open(struct evd_references *references) {
+    struct evd_source *source = references->source;
+    struct xml_parser *parser = references->parser = EVD_NEW(source->arena, struct xml_parser);
+    evd_source_skip(source, find_any(evd_source_peek(source), "<"));
+    evd_buffer_init(&parser->value, source->arena, 0);
+    parser->xml = evd_xml_new(source, read_source, source);
+    if (!evd_xml_next(parser->xml, &parser->event)) return;
+    for (size_t i = 0; i < sizeof schemas / sizeof *schemas; i++) {
+        if (!evd_xml_starts(&parser->event, schemas[i].roots)) continue;
+        parser->schema = &schemas[i];
+        references->format = schemas[i].format;
+        references->next = next_record;
+        references->builder.vocabulary = schemas[i].vocabulary;
+        return;
+    }
+    evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
+                     "The file starts with <" EVD_TEXT_FMT
+                     ">, so it is neither PubMed XML nor EndNote XML. Export the records as RIS or CSV.",
+                     EVD_TEXT_ARG(evd_table_shown(parser->event.text)));
+}

@@ -1,0 +1,40 @@
+/*
+ * The reference reader as each format's parser sees it.
+ */
+#ifndef FORMATS_REFERENCES_PRIVATE_H
+#define FORMATS_REFERENCES_PRIVATE_H
+
+#include "formats/record.h"
+
+struct evd_references {
+    struct evd_reference_options options;
+    struct evd_source *source;
+    struct evd_record_builder builder;
+    size_t content_bytes, row_count, skipped_count;
+    bool at_end;
+    /* Set by the parser's open function, as is the builder's vocabulary. */
+    const char *format;
+    void *parser;
+    bool (*next)(struct evd_references *references, struct evd_reference_row *ret_row); /* false: end or error */
+    struct evd_table *table;                                                            /* NULL for other formats */
+};
+
+/** The tagged format that this trimmed line is characteristic of, or NULL. */
+const struct evd_dialect *evd_tagged_detect(struct evd_text line);
+
+/** Does the text start with `@type{`? */
+bool evd_bibtex_detect(struct evd_text text);
+
+/** Is it the name of a column that is read? `context` is the evd_reference_options. */
+bool evd_reference_column_is_known(const void *context, struct evd_text name);
+
+/* Errors go to the source. */
+void evd_tagged_open(struct evd_references *references, const struct evd_dialect *dialect);
+void evd_bibtex_open(struct evd_references *references);
+void evd_reference_xml_open(struct evd_references *references);
+void evd_reference_table_open(struct evd_references *references);
+
+/** Append LaTeX as plain text. */
+void evd_latex_decode(struct evd_text text, struct evd_buffer *out);
+
+#endif

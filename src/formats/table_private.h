@@ -1,0 +1,55 @@
+/*
+ * The table reader's state. table.c finds the header and classifies rows; delimited.c and xlsx.c supply the cells.
+ */
+#ifndef FORMATS_TABLE_PRIVATE_H
+#define FORMATS_TABLE_PRIVATE_H
+
+#include "formats/source.h"
+
+enum { EVD_TABLE_PREAMBLE_ROWS = 8 };
+
+struct evd_table {
+    struct evd_source *source;
+    struct evd_table_options options;
+    struct evd_table_header header;
+    struct evd_workbook *workbook;                     /* NULL for text */
+    struct evd_text preamble[EVD_TABLE_PREAMBLE_ROWS]; /* first cells of the rows above the header */
+    size_t preamble_count;
+    bool has_trailing_delimiter; /* data rows end in one, and the header does not */
+    /* The current row. Cells past options.max_columns are counted but not stored. */
+    int64_t row;
+    struct evd_table_cell *cells;
+    size_t count, width, filled; /* all cells; up to the last that has text; those that have text */
+    struct evd_buffer storage;   /* for cells that cannot point into the source */
+    bool is_held;                /* not yet returned to the caller */
+};
+
+/** As evd_table_open, on an open source. NULL when the source has failed. */
+struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options);
+
+/** Append a cell to the current row. False when the file is refused. */
+bool evd_table_add_cell(struct evd_table *table, struct evd_table_cell cell);
+
+/** Refuse the file at the cell being read. Returns false. */
+bool evd_table_fail(struct evd_table *table, enum evd_error_code code, size_t limit);
+
+/* Read one row. False at the end and on errors. */
+bool evd_delimited_read_row(struct evd_table *table);
+bool evd_workbook_read_row(struct evd_table *table);
+
+struct evd_sheet {
+    struct evd_text name, id, path; /* no path: not a worksheet */
+    bool is_hidden;
+};
+
+/** Check source->failed afterwards. */
+struct evd_workbook *evd_workbook_open(struct evd_source *source);
+
+/** NULL past the last sheet. */
+const struct evd_sheet *evd_workbook_sheet(const struct evd_workbook *workbook, size_t index);
+
+/** Continue from the first row of this sheet. */
+void evd_workbook_select(struct evd_workbook *workbook, size_t index);
+size_t evd_workbook_offset(const struct evd_workbook *workbook);
+
+#endif

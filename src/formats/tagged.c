@@ -1,0 +1,214 @@
+/*
+ * One reader for the formats that put a tag and a value on each line. A line without a tag continues the value above.
+ */
+#include "formats/references_private.h"
+
+enum { VALUE_BYTES = 256 * 1024, TAG_BYTES = 6 };
+
+enum syntax {
+    DASH,        /* `TI  - value`, possibly indented */
+    DASH_MARGIN, /* the same in the first column only */
+    PERCENT,     /* `%T value` */
+    SPACE,       /* `TI value` */
+    COLON        /* `TI: value` */
+};
+
+/* Tag lists are separated by `|`. */
+static const struct evd_dialect {
+    const char *format;
+    enum syntax syntax;
+    const struct evd_vocabulary *vocabulary;
+    const char *starts; /* the first of these in the file starts every record */
+    const char *end;    /* empty: a record ends where the next starts */
+    const char *lists;  /* each continuation line of these is a value of its own */
+} dialects[] = {
+    {"ris", DASH, &evd_vocabulary_ris, "TY", "ER", "KW|UR|L1|L2"},
+    {"pubmed", DASH_MARGIN, &evd_vocabulary_medline, "PMID|PMC|OWN", "", ""},
+    {"ovid", DASH_MARGIN, &evd_vocabulary_ovid, "VN|UI", "", "AU|MH|KW"},
+    {"endnote", PERCENT, &evd_vocabulary_endnote, "%0", "", "%K|%U|%A"},
+    {"web-of-science", SPACE, &evd_vocabulary_wos, "PT", "ER", "AU|AF|CA"},
+    {"refworks", SPACE, &evd_vocabulary_refworks, "RT", "", "K1"},
+    {"cochrane", COLON, &evd_vocabulary_ovid, "ID", "", ""},
+};
+
+struct tagged_parser {
+    const struct evd_dialect *dialect;
+    int64_t line;  /* the last one consumed */
+    bool is_tight; /* the file writes `TY - `, with one space */
+    char start[TAG_BYTES + 1], tag[TAG_BYTES + 1];
+    struct evd_buffer value;
+};
+
+struct tagged_line {
+    struct evd_text tag, value; /* no tag: the value is the whole line */
+    bool is_tight;
+};
+
+static struct tagged_line split_line(enum syntax syntax, struct evd_text line, bool allows_tight) {
+    struct tagged_line untagged = {.value = strip(line)};
+    (void)consume(&line, UTF8_BOM); /* concatenated files */
+    if (syntax == DASH) line = untagged.value;
+    size_t size = syntax == PERCENT && begins(line, "%") && (signed char)char_at(line, 1) > ' ' ? 2 : 0;
+    while (syntax != PERCENT && (is_upper(char_at(line, size)) || (size > 0 && is_digit(char_at(line, size)))))
+        size++;
+    if (size < 2 || size > TAG_BYTES) return untagged;
+    struct evd_text tag = head(line, size), rest = tail(line, size);
+    size_t gap = span(rest, " \t");
+    bool is_tight = false;
+    switch (syntax) {
+    case DASH:
+    case DASH_MARGIN:
+        rest = tail(rest, gap);
+        if (equals(tag, "ER") && equals(rest, "-")) return (struct tagged_line){.tag = tag};
+        is_tight = syntax == DASH ? gap < 2 && !equals(tag, "PMID") : size + gap < 4;
+        if (!consume(&rest, "-") || begins(rest, "-") || (gap < 2 && rest.size_bytes > 0 && !begins(rest, " ")))
+            return untagged;
+        if (is_tight && !allows_tight && !equals(tag, "TY")) return untagged;
+        break;
+    case PERCENT:
+    case SPACE:
+        if ((size > 2 && !equals(tag, "PMID")) || (rest.size_bytes > 0 && !begins(rest, " "))) return untagged;
+        break;
+    case COLON:
+        if (size > 3 || !consume(&rest, ":")) return untagged;
+        break;
+    }
+    return (struct tagged_line){.tag = tag, .value = strip(rest), .is_tight = is_tight};
+}
+
+const struct evd_dialect *evd_tagged_detect(struct evd_text text) {
+    for (size_t i = 0; i < sizeof dialects / sizeof *dialects; i++) {
+        const struct evd_dialect *dialect = &dialects[i];
+        struct tagged_line line = split_line(dialect->syntax, text, false);
+        if (dialect->syntax == DASH && equals(line.tag, dialect->end)) return dialect; /* RIS without TY */
+        if (!is_listed(line.tag, dialect->starts)) continue;
+        /* These two are also ways to start a sentence, so the value must fit too. */
+        if (dialect->syntax == COLON && !begins(line.value, "CN-") && !begins(line.value, "CD")) continue;
+        if (dialect->syntax == SPACE && line.value.size_bytes != 1 &&
+            !is_listed(until(line.value, " ,/"), "Journal|Book|Conference|Dissertation|Report|Generic|Web|Article"))
+            continue;
+        return dialect;
+    }
+    return NULL;
+}
+
+static void flush_value(struct evd_references *references, struct tagged_parser *parser) {
+    if (parser->tag[0] != '\0')
+        evd_builder_add_named(&references->builder, evd_text_from(parser->tag), evd_buffer_text(&parser->value));
+    parser->value.size_bytes = 0;
+}
+
+static void set_tag(struct evd_references *references, struct tagged_parser *parser, struct evd_text tag) {
+    flush_value(references, parser);
+    memcpy(parser->tag, tag.bytes, tag.size_bytes);
+    parser->tag[tag.size_bytes] = '\0';
+}
+
+static void add_text(struct tagged_parser *parser, struct evd_text text) {
+    if (parser->value.size_bytes >= VALUE_BYTES) return; /* longer than any field, so the builder warns */
+    if (parser->value.size_bytes > 0) evd_buffer_add_byte(&parser->value, ' ');
+    evd_buffer_add_text(&parser->value, evd_text_cut(text, VALUE_BYTES));
+}
+
+/* `<12>` and `Record #12 of 80` separate records. */
+static bool is_counter(struct evd_text line) {
+    if (consume(&line, "<")) return span_digits(line) > 0 && equals(tail(line, span(line, "0123456789. ")), ">");
+    return begins(line, "Record #");
+}
+
+static bool starts_other_format(const struct tagged_parser *parser, struct evd_text line) {
+    const struct evd_dialect *dialect = evd_tagged_detect(line);
+    return (dialect != NULL && dialect != parser->dialect) || evd_bibtex_detect(line);
+}
+
+struct extent {
+    int64_t first, last; /* lines; 0: no tag yet */
+    bool has_start, has_end;
+};
+
+static void add_line(struct evd_references *references, struct extent *extent, struct tagged_line line) {
+    struct tagged_parser *parser = references->parser;
+    if (line.tag.size_bytes > 0) {
+        extent->has_end = equals(line.tag, parser->dialect->end);
+        set_tag(references, parser, extent->has_end ? EVD_TEXT("") : line.tag);
+        if (extent->first == 0) extent->first = parser->line;
+    } else if (line.value.size_bytes == 0 || is_counter(line.value)) {
+        if (!extent->has_start || line.value.size_bytes > 0) set_tag(references, parser, EVD_TEXT(""));
+        return;
+    } else if (parser->tag[0] == '\0') {
+        return;
+    } else if (is_listed(evd_text_from(parser->tag), parser->dialect->lists)) {
+        flush_value(references, parser);
+    }
+    add_text(parser, line.value);
+    extent->last = parser->line;
+}
+
+/* Read up to an end tag or the next record. Tags directly above a start tag belong to its record. False at the end of
+ * the file. */
+static bool read_lines(struct evd_references *references, struct extent *extent) {
+    struct tagged_parser *parser = references->parser;
+    while (!extent->has_end) {
+        struct evd_text text = evd_source_peek(references->source), rest = text, raw = take_line(&rest);
+        struct evd_table_place place = {.in_lines = true, .row = parser->line + 1};
+        if (text.size_bytes == 0) return false;
+        if (raw.size_bytes >= EVD_TABLE_RECORD_BYTES)
+            return evd_source_fail(references->source, EVD_ERROR_RECORD_TOO_LARGE, place, EVD_TABLE_RECORD_BYTES);
+        if (has_nul(raw)) return evd_source_fail(references->source, EVD_ERROR_NUL_BYTE, place, 0);
+        struct tagged_line line = split_line(parser->dialect->syntax, raw, parser->is_tight);
+        if (parser->start[0] == '\0' && line.tag.size_bytes > 0 && is_listed(line.tag, parser->dialect->starts))
+            memcpy(parser->start, line.tag.bytes, line.tag.size_bytes);
+        if (line.tag.size_bytes > 0 && equals(line.tag, parser->start)) {
+            if (extent->has_start) return true;
+            extent->has_start = true;
+            parser->is_tight = line.is_tight;
+        } else if ((extent->first == 0 || (parser->dialect->end[0] == '\0' && extent->last < parser->line)) &&
+                   starts_other_format(parser, raw)) {
+            return evd_source_failf(
+                references->source, EVD_ERROR_UNREADABLE_FILE,
+                "Line %lld: Records in another format start here. Import each export as a file of its own.",
+                (long long)place.row);
+        }
+        parser->line++;
+        add_line(references, extent, line);
+        evd_source_skip(references->source, text.size_bytes - rest.size_bytes);
+        if (!extent->has_start && extent->first != 0 && extent->last < parser->line) break;
+    }
+    return true;
+}
+
+static bool next_record(struct evd_references *references, struct evd_reference_row *ret_row) {
+    struct tagged_parser *parser = references->parser;
+    struct evd_record_builder *builder = &references->builder;
+    for (bool has_more = true; has_more; evd_builder_begin(builder)) {
+        struct extent extent = {0};
+        has_more = read_lines(references, &extent);
+        set_tag(references, parser, EVD_TEXT(""));
+        bool is_record = extent.has_start || (extent.has_end && evd_builder_has(builder, EVD_REFERENCE_TITLE));
+        /* Stray tags between records matter only if they could be the remains of a study. */
+        if (!is_record && !evd_builder_has(builder, EVD_REFERENCE_TITLE) &&
+            !evd_builder_has(builder, EVD_REFERENCE_AUTHORS) && !evd_builder_has(builder, EVD_REFERENCE_ABSTRACT) &&
+            !evd_builder_has(builder, EVD_REFERENCE_DOI))
+            continue;
+        *ret_row = evd_builder_finish(builder, extent.first, extent.last);
+        if (!is_record)
+            evd_builder_refuse(builder, ret_row, EVD_ERROR_OUTSIDE_RECORD);
+        else if (!has_more && parser->dialect->end[0] != '\0')
+            evd_builder_refuse(builder, ret_row, EVD_ERROR_UNTERMINATED_RECORD);
+        return true;
+    }
+    return false;
+}
+
+void evd_tagged_open(struct evd_references *references, const struct evd_dialect *dialect) {
+    struct tagged_parser *parser = references->parser = EVD_NEW(references->source->arena, struct tagged_parser);
+    parser->dialect = dialect;
+    evd_buffer_init(&parser->value, references->source->arena, 0);
+    references->format = dialect->format;
+    references->next = next_record;
+    references->builder.vocabulary = dialect->vocabulary;
+    references->builder.in_lines = true;
+    if (references->options.custom_id.size_bytes > TAG_BYTES)
+        evd_source_fail(references->source, EVD_ERROR_UNKNOWN_COLUMN,
+                        (struct evd_table_place){.name = references->options.custom_id}, 0);
+}

@@ -1,0 +1,260 @@
+/*
+ * What columns, tags and elements are called in each format. fields.h explains the notation.
+ */
+#include "formats/fields.h"
+#include "formats/scan.h"
+
+#include <utf8proc.h>
+
+/* Column names of databases, reference managers and screening tools. */
+const struct evd_vocabulary evd_vocabulary_table = {{
+    [EVD_REFERENCE_TITLE] =
+        "title|primarytitle|articletitle|documenttitle itemtitle titleprimary papertitle studytitle "
+        "titleofarticle titleofpaper titleofstudy publictitle brieftitle scientifictitle officialtitle "
+        "displayname titles dctitle ti t1 titel titre titulo titolo originaltitle",
+    [EVD_REFERENCE_ABSTRACT] =
+        "abstract abstractnote abstracttext abstracts articleabstract notesabstract ab n2 briefsummary "
+        "summary zusammenfassung resume resumen resumo dcdescription description",
+    [EVD_REFERENCE_AUTHORS] =
+        "authors author authornames authorname authorsprimary primaryauthors authorfullnames authorlist "
+        "authorstring firstauthors authorshipsauthordisplayname au af a1 contributors creators creator "
+        "dccreator autoren autor autores auteurs auteur autori firstauthor",
+    [EVD_REFERENCE_YEAR] =
+        "year publicationyear publishedyear yearpublished pubyear yearofpublication py yr y1 jahr annee ano "
+        "anno jaar ? publicationdate datepublished dateofpublication pubdate publishtime published coverdate "
+        "date issued firstposted dateregistration earlyaccessdate ea",
+    [EVD_REFERENCE_JOURNAL] =
+        "journal journalname journaltitle journalbook sourcetitle publicationtitle publicationname "
+        "periodicalfull periodical sourcetitleanthologytitle primarylocationsourcedisplayname "
+        "hostvenuedisplayname pubtitle parenttitle containertitle secondarytitle publication venue jn jf so "
+        "t2 jo zeitschrift revue revista source abbreviatedsourcetitle journalabbreviation periodicalabbrev "
+        "booktitle",
+    [EVD_REFERENCE_CUSTOM_ID] = "customid ? utuniquewosid ut eid accessionnumber cochranelibrarynumber centralid",
+    [EVD_REFERENCE_DOI] =
+        "doi itemdoi articledoi digitalobjectidentifier idsdoi prismdoi dois di do doilink doiurl ? url link",
+    [EVD_REFERENCE_PMID] =
+        "pmid pubmedid medlinepmid idspmid pubmedidentifier pm ? pubmed extra url link ut utuniquewosid",
+    [EVD_REFERENCE_OPEN_ALEX_ID] = "openalexid openalex idsopenalex ? id",
+    [EVD_REFERENCE_URL] =
+        "url urls link links articleurl documenturl studyurl externalurl sourceurls fulltextlink plink ur "
+        "webaddress pdflink primarylocationlandingpageurl sourcelinkout",
+    [EVD_REFERENCE_PDF_RELATIVE_PATH] = "pdfrelativepath pdfpath",
+    [EVD_REFERENCE_VOLUME] = "volume journalvolume volumenumber bibliovolume vol vl vo",
+    [EVD_REFERENCE_ISSUE] = "issue journalissue issuenumber biblioissue ip is number",
+    [EVD_REFERENCE_PAGES] =
+        "pages pagination pagerange pagenumbers startpage pagestart firstpage bibliofirstpage bp sp page pg",
+    [EVD_REFERENCE_KEYWORDS] =
+        "keywords|keyword|authorkeywords|indexkeywords|indexedkeywords|keywordsplus|manualtags|automatictags|"
+        "meshterms|ieeeterms|subjects|subjectterms|keywordsdisplayname|de|kw|mh",
+    [EVD_REFERENCE_END_PAGE] = "endpage pageend lastpage otherpages bibliolastpage ep",
+    [EVD_REFERENCE_DATABASE] = "db database nameofdatabase databaseprovider shortdbname",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "ui accessionnumber an",
+}};
+
+const struct evd_vocabulary evd_vocabulary_ris = {{
+    [EVD_REFERENCE_TITLE] = "ti t1 ct bt tt st",
+    [EVD_REFERENCE_ABSTRACT] = "ab n2",
+    [EVD_REFERENCE_AUTHORS] = "au|a1",
+    [EVD_REFERENCE_YEAR] = "py y1 yr ? da",
+    [EVD_REFERENCE_JOURNAL] = "jf t2 jo jt ja j2 j1 so bt",
+    [EVD_REFERENCE_CUSTOM_ID] = "? an|id|ut",
+    [EVD_REFERENCE_DOI] = "do di doi ? id|m3|l3|ur|l2|lk|n1",
+    [EVD_REFERENCE_PMID] = "pm pmid ? an|id|n1|m1|m2|c1|c2|c3|c4|c5|c6|c7|c8|u1|u2|ur|l2|lk",
+    [EVD_REFERENCE_OPEN_ALEX_ID] = "? id|ur|l2|lk",
+    [EVD_REFERENCE_URL] = "ur lk l2 ? l1",
+    [EVD_REFERENCE_PDF_RELATIVE_PATH] = "? l1",
+    [EVD_REFERENCE_VOLUME] = "vl vo",
+    [EVD_REFERENCE_ISSUE] = "is cp",
+    [EVD_REFERENCE_PAGES] = "sp",
+    [EVD_REFERENCE_KEYWORDS] = "kw",
+    [EVD_REFERENCE_END_PAGE] = "ep",
+    [EVD_REFERENCE_DATABASE] = "db|dp",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "an",
+    [EVD_REFERENCE_SCOPUS_NUMBER] = "c2",
+    [EVD_REFERENCE_EMBASE_NUMBER] = "c5",
+    [EVD_REFERENCE_NOTE] = "n1",
+}};
+
+const struct evd_vocabulary evd_vocabulary_medline = {{
+    [EVD_REFERENCE_TITLE] = "ti bti tt",
+    [EVD_REFERENCE_ABSTRACT] = "ab oab",
+    [EVD_REFERENCE_AUTHORS] = "fau au cn",
+    [EVD_REFERENCE_YEAR] = "dp ? dep",
+    [EVD_REFERENCE_JOURNAL] = "jt ta bti",
+    [EVD_REFERENCE_DOI] = "? aid|lid",
+    [EVD_REFERENCE_PMID] = "pmid",
+    [EVD_REFERENCE_URL] = "? lid",
+    [EVD_REFERENCE_VOLUME] = "vi",
+    [EVD_REFERENCE_ISSUE] = "ip",
+    [EVD_REFERENCE_PAGES] = "pg",
+    [EVD_REFERENCE_KEYWORDS] = "mh|ot",
+}};
+
+const struct evd_vocabulary evd_vocabulary_wos = {{
+    [EVD_REFERENCE_TITLE] = "ti",
+    [EVD_REFERENCE_ABSTRACT] = "ab",
+    [EVD_REFERENCE_AUTHORS] = "au af ca gp",
+    [EVD_REFERENCE_YEAR] = "py ? ea pd",
+    [EVD_REFERENCE_JOURNAL] = "so ji j9",
+    [EVD_REFERENCE_CUSTOM_ID] = "? ut",
+    [EVD_REFERENCE_DOI] = "di",
+    [EVD_REFERENCE_PMID] = "pm ? ut",
+    [EVD_REFERENCE_VOLUME] = "vl",
+    [EVD_REFERENCE_ISSUE] = "is",
+    [EVD_REFERENCE_PAGES] = "bp ps",
+    [EVD_REFERENCE_KEYWORDS] = "de|id",
+    [EVD_REFERENCE_END_PAGE] = "ep",
+}};
+
+const struct evd_vocabulary evd_vocabulary_endnote = {{
+    [EVD_REFERENCE_TITLE] = "t q",
+    [EVD_REFERENCE_ABSTRACT] = "x",
+    [EVD_REFERENCE_AUTHORS] = "a",
+    [EVD_REFERENCE_YEAR] = "d ? 8",
+    [EVD_REFERENCE_JOURNAL] = "j b",
+    [EVD_REFERENCE_CUSTOM_ID] = "? m",
+    [EVD_REFERENCE_DOI] = "r ? u|1|o",
+    [EVD_REFERENCE_PMID] = "? m|u|z",
+    [EVD_REFERENCE_URL] = "u",
+    [EVD_REFERENCE_VOLUME] = "v",
+    [EVD_REFERENCE_ISSUE] = "n",
+    [EVD_REFERENCE_PAGES] = "p",
+    [EVD_REFERENCE_KEYWORDS] = "k",
+    [EVD_REFERENCE_DATABASE] = "w|~",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "m",
+    [EVD_REFERENCE_NOTE] = "z",
+}};
+
+const struct evd_vocabulary evd_vocabulary_refworks = {{
+    [EVD_REFERENCE_TITLE] = "t1",
+    [EVD_REFERENCE_ABSTRACT] = "ab",
+    [EVD_REFERENCE_AUTHORS] = "a1",
+    [EVD_REFERENCE_YEAR] = "yr ? fd",
+    [EVD_REFERENCE_JOURNAL] = "jf t2 jo",
+    [EVD_REFERENCE_DOI] = "do ? ul|lk",
+    [EVD_REFERENCE_PMID] = "pmid ? an|ul|lk",
+    [EVD_REFERENCE_URL] = "ul lk",
+    [EVD_REFERENCE_VOLUME] = "vo",
+    [EVD_REFERENCE_ISSUE] = "is",
+    [EVD_REFERENCE_PAGES] = "sp",
+    [EVD_REFERENCE_KEYWORDS] = "k1",
+    [EVD_REFERENCE_END_PAGE] = "op",
+    [EVD_REFERENCE_DATABASE] = "db",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "an",
+    [EVD_REFERENCE_NOTE] = "no",
+}};
+
+/* The plain text of Ovid and of the Cochrane Library, which share most tags. */
+const struct evd_vocabulary evd_vocabulary_ovid = {{
+    [EVD_REFERENCE_TITLE] = "ti",
+    [EVD_REFERENCE_ABSTRACT] = "ab",
+    [EVD_REFERENCE_AUTHORS] = "au fa",
+    [EVD_REFERENCE_YEAR] = "yr ? dp so",
+    [EVD_REFERENCE_JOURNAL] = "jn so",
+    [EVD_REFERENCE_CUSTOM_ID] = "? id|an",
+    [EVD_REFERENCE_DOI] = "doi do",
+    [EVD_REFERENCE_PMID] = "pm",
+    [EVD_REFERENCE_URL] = "us ur",
+    [EVD_REFERENCE_VOLUME] = "vl vo",
+    [EVD_REFERENCE_ISSUE] = "no ip",
+    [EVD_REFERENCE_PAGES] = "pg",
+    [EVD_REFERENCE_KEYWORDS] = "ky|kw|mh",
+    [EVD_REFERENCE_DATABASE] = "db",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "ui",
+}};
+
+const struct evd_vocabulary evd_vocabulary_bibtex = {{
+    [EVD_REFERENCE_TITLE] = "title booktitle",
+    [EVD_REFERENCE_ABSTRACT] = "abstract abstractnote",
+    [EVD_REFERENCE_AUTHORS] = "author authors",
+    [EVD_REFERENCE_YEAR] = "year ? date earlyaccessdate",
+    [EVD_REFERENCE_JOURNAL] = "journal journaltitle booktitle shortjournal",
+    [EVD_REFERENCE_CUSTOM_ID] = "customid ? uniqueid",
+    [EVD_REFERENCE_DOI] = "doi ? url|note|ee",
+    [EVD_REFERENCE_PMID] = "pmid pubmedid ? note|url|uniqueid",
+    [EVD_REFERENCE_URL] = "url ? howpublished",
+    [EVD_REFERENCE_VOLUME] = "volume",
+    [EVD_REFERENCE_ISSUE] = "number issue",
+    [EVD_REFERENCE_PAGES] = "pages",
+    [EVD_REFERENCE_KEYWORDS] = "keywords|keyword|authorkeywords|keywordsplus",
+    [EVD_REFERENCE_DATABASE] = "eprinttype",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "eprint",
+    [EVD_REFERENCE_NOTE] = "note",
+}};
+
+/* An XML value is named by its parent, its element and its identifier type, if any. */
+const struct evd_vocabulary evd_vocabulary_endnote_xml = {{
+    [EVD_REFERENCE_TITLE] = "titlestitle titlestranslatedtitle titlesshorttitle",
+    [EVD_REFERENCE_ABSTRACT] = "abstract",
+    [EVD_REFERENCE_AUTHORS] = "authorsauthor",
+    [EVD_REFERENCE_YEAR] = "datesyear ? pubdatesdate",
+    [EVD_REFERENCE_JOURNAL] = "titlessecondarytitle periodicalfulltitle titlesalttitle periodicalabbr1",
+    [EVD_REFERENCE_CUSTOM_ID] = "? accessionnum",
+    [EVD_REFERENCE_DOI] = "electronicresourcenum doi ? relatedurlsurl|weburlsurl",
+    [EVD_REFERENCE_PMID] = "? accessionnum|relatedurlsurl|weburlsurl|notes|custom3",
+    [EVD_REFERENCE_URL] = "relatedurlsurl weburlsurl",
+    [EVD_REFERENCE_VOLUME] = "volume",
+    [EVD_REFERENCE_ISSUE] = "number issue",
+    [EVD_REFERENCE_PAGES] = "pages",
+    [EVD_REFERENCE_KEYWORDS] = "keywordskeyword",
+    [EVD_REFERENCE_DATABASE] = "remotedatabasename|remotedatabaseprovider",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "accessionnum",
+    [EVD_REFERENCE_SCOPUS_NUMBER] = "custom2",
+    [EVD_REFERENCE_EMBASE_NUMBER] = "custom5",
+    [EVD_REFERENCE_NOTE] = "notes",
+}};
+
+const struct evd_vocabulary evd_vocabulary_pubmed_xml = {{
+    [EVD_REFERENCE_TITLE] = "articlearticletitle bookdocumentarticletitle bookbooktitle articlevernaculartitle",
+    [EVD_REFERENCE_ABSTRACT] = "abstractabstracttext otherabstractabstracttext",
+    [EVD_REFERENCE_AUTHORS] = "authorlastname|authorcollectivename",
+    [EVD_REFERENCE_YEAR] = "pubdateyear pubdatemedlinedate articledateyear",
+    [EVD_REFERENCE_JOURNAL] = "journaltitle journalisoabbreviation bookbooktitle",
+    [EVD_REFERENCE_DOI] = "articleidlistarticleiddoi articleelocationiddoi",
+    [EVD_REFERENCE_PMID] = "medlinecitationpmid bookdocumentpmid",
+    [EVD_REFERENCE_VOLUME] = "journalissuevolume",
+    [EVD_REFERENCE_ISSUE] = "journalissueissue",
+    [EVD_REFERENCE_PAGES] = "paginationmedlinepgn paginationstartpage",
+    [EVD_REFERENCE_KEYWORDS] = "keywordlistkeyword|meshheadingdescriptorname",
+    [EVD_REFERENCE_END_PAGE] = "paginationendpage",
+    [EVD_REFERENCE_GIVEN_NAME] = "authorforename",
+}};
+
+enum { KEY_BYTES = 64 };
+
+/* Lower case, without accents, spaces and punctuation. Empty if it is too long to be a known name. */
+static struct evd_text fold(struct evd_text name, char key[KEY_BYTES]) {
+    utf8proc_int32_t points[KEY_BYTES];
+    size_t size = 0;
+    if (name.size_bytes == 0 || name.size_bytes > KEY_BYTES) return EVD_TEXT("");
+    utf8proc_ssize_t count =
+        utf8proc_decompose((const uint8_t *)name.bytes, (utf8proc_ssize_t)name.size_bytes, points, KEY_BYTES,
+                           UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK |
+                               UTF8PROC_IGNORE | UTF8PROC_LUMP);
+    for (utf8proc_ssize_t i = 0; i < count && count <= KEY_BYTES; i++) {
+        char c = (char)points[i];
+        if (points[i] > 0x7F) return EVD_TEXT("");
+        if (is_letter(c) || is_digit(c) || c == '~') key[size++] = c; /* EndNote has a tag %~ */
+    }
+    return (struct evd_text){key, size};
+}
+
+static uint8_t rank_in(const char *names, struct evd_text key) {
+    for (uint8_t rank = EVD_RANK_BEST;; names++) {
+        size_t size = strcspn(names, " |");
+        if (*names == '?') rank = EVD_RANK_GUESS;
+        if (size == key.size_bytes && memcmp(names, key.bytes, size) == 0) return rank;
+        names += size;
+        if (*names == '\0') return EVD_RANK_NONE;
+        if (*names == ' ') rank++;
+    }
+}
+
+void evd_vocabulary_rank(const struct evd_vocabulary *vocabulary, struct evd_text name,
+                         uint8_t ret_ranks[EVD_REFERENCE_SLOTS]) {
+    char bytes[KEY_BYTES];
+    struct evd_text key = fold(name, bytes);
+    memset(ret_ranks, EVD_RANK_NONE, EVD_REFERENCE_SLOTS);
+    for (size_t i = 0; i < EVD_REFERENCE_SLOTS && key.size_bytes > 0; i++)
+        if (vocabulary->names[i] != NULL) ret_ranks[i] = rank_in(vocabulary->names[i], key);
+}

@@ -1,0 +1,156 @@
+/*
+ * A sample of each format and of each kind of damage, in every encoding and line ending that must not matter.
+ */
+#include "reading.h"
+
+#include <iconv.h>
+
+static const struct evd_reference_options detect = {0};
+
+static struct evd_text to_utf16(struct evd_text text, struct evd_arena *arena) {
+    size_t capacity = 2 * text.size_bytes + 2, left = capacity;
+    char *in = (char *)(uintptr_t)text.bytes, *start = evd_arena_alloc(arena, capacity), *out = start;
+    iconv_t converter = iconv_open("UTF-16", "UTF-8");
+    ck_assert_uint_eq(iconv(converter, &in, &text.size_bytes, &out, &left), 0);
+    ck_assert_int_eq(iconv_close(converter), 0);
+    return (struct evd_text){start, capacity - left};
+}
+
+static void expect_sample(const char *format, const char *content, const char *expected) {
+    struct reading reading;
+    struct evd_buffer windows;
+    ck_assert_str_eq(reading_tell(&reading, evd_text_from(content), &detect), expected);
+    ck_assert_pstr_eq(reading.summary.format, format);
+    evd_buffer_init(&windows, &reading.told, 0);
+    for (const char *at = content; *at != '\0'; at++) {
+        if (*at == '\n') evd_buffer_add_byte(&windows, '\r');
+        evd_buffer_add_byte(&windows, (uint8_t)*at);
+    }
+    expect_reading(to_utf16(evd_buffer_text(&windows), &reading.told), &detect, expected);
+    reading_done(&reading);
+}
+
+START_TEST(each_format_is_detected_from_its_content) {
+    expect_sample("pubmed",
+                  "PMID- 12\nOWN - NLM\nIS  - 1111-2222\nIP  - 2\nDP  - 2019 Mar\nTI  - A\n      DNA - B\n"
+                  "LID - S1 [pii]\nLID - 10.1/x [doi]\nFAU - Moe, Ann\nAU  - Moe A\n\nPMID- 13\nBTI - C\n",
+                  "1-11 title=A DNA - B authors=Moe, Ann year=2019 doi=10.1/x pmid=12 issue=2\n"
+                  "13-14 title=C pmid=13\n");
+    expect_sample("web-of-science",
+                  "FN Web of Science\nVR 1.0\nPT J\nAU Moe, A\n   Doe, B\nTI A\n   B\nBP 1\nEP 9\nUT WOS:1\n"
+                  "ER\n\nEF\n",
+                  "1-11 title=A B authors=Moe, A; Doe, B customId=WOS:1 pages=1-9\n");
+    expect_sample("endnote", "%0 Journal Article\n%T A\n%K x\ny\n%M 12\n%W NLM\n\n%0 Book\n%T B\n",
+                  "1-6 title=A pmid=12 keywords=x; y\n8-9 title=B\n");
+    expect_sample("refworks", "RT Journal Article\nT1 A\nYR 2019\n", "1-3 title=A year=2019\n");
+    expect_sample("ovid", "<1>\nUI  - 12\nDB  - Ovid MEDLINE\nTI  - A\n\n<2>\nUI  - 13\nTI  - B\n",
+                  "2-4 title=A pmid=12\n7-8 title=B\n");
+    expect_sample("cochrane", "Record #1 of 1\nID: CN-1\nTI: A\nPM: PUBMED 12\n",
+                  "2-4 title=A customId=CN-1 pmid=12\n");
+    expect_sample("bibtex",
+                  "% a@b{\n@string{j = \"Gait\"}\n"
+                  "@article{k, title={{ACL} $\\beta$ at $5 or $10}, journal=\"Bone \\& \" # j,\n"
+                  "author={M{\\\"u}ller, Jo and {Food and Drug} and Garc\\'{\\i}a}, pages={1--9}, doi={"
+                  "10.1/a\\_b}}",
+                  "3-4 title=ACL β at $5 or $10 authors=Müller, Jo; Food and Drug; García journal=B"
+                  "one & Gait doi=10.1/a_b pages=1-9\n");
+    expect_sample("endnote-xml",
+                  "<xml><records><record><titles><title><style>A </style><style>&amp; B</style>"
+                  "</title></titles><dates><year>2019</year></dates></record><record><titles><title>"
+                  "C</title></titles></record></records></xml>",
+                  "1 title=A & B year=2019\n2 title=C\n");
+    expect_sample("pubmed-xml",
+                  "<!DOCTYPE PubmedArticleSet SYSTEM \"absent.dtd\"><PubmedArticleSet><PubmedArticle>"
+                  "<MedlineCitation><PMID>12</PMID><Article><ArticleTitle><i>E. coli</i>"
+                  " in tea</ArticleTitle><Abstract><AbstractText Label=\"AIM\">x</AbstractText>"
+                  "<AbstractText>y</AbstractText></Abstract><AuthorList><Author><LastName>"
+                  "Moe</LastName><ForeName>Ann</ForeName></Author></AuthorList></Article>"
+                  "</MedlineCitation><PubmedData><ReferenceList><ArticleIdList>"
+                  "<ArticleId IdType=\"doi\">10.1/cited</ArticleId></ArticleIdList></ReferenceList>"
+                  "<ArticleIdList><ArticleId IdType=\"doi\">10.1/x</ArticleId></ArticleIdList>"
+                  "</PubmedData></PubmedArticle></PubmedArticleSet>",
+                  "1 title=E. coli in tea abstract=AIM: x\ny authors=Moe, Ann doi=10.1/x pmid=12\n");
+    expect_sample("csv", "title,notes\nA,\"x\nTY  - JOUR\n\"\n", "2 title=A\n");
+}
+END_TEST
+
+START_TEST(tables_are_read_as_people_save_them) {
+    expect_sample("csv",
+                  "\"QUERY\",\"x\"\n---\nTitle,Year,DOI\nA,=\"2019\",\n\"QUERY\",\"y\"\nTitle,Year,DOI\nTotal hip,,\n"
+                  "Total,2,\n",
+                  "1-2 skipped\n4 title=A year=2019\n5 skipped\n6 skipped\n7 title=Total hip\n8 skipped\n");
+    expect_sample("csv", "Título;Año\nA;2019;\nB;2020;\n", "2 title=A year=2019\n3 title=B year=2020\n");
+    expect_sample("tsv", "TI\tPY\n\"A\t2019\nB 5\"\t2020\n", "2 title=\"A year=2019\n3 title=B 5\" year=2020\n");
+    expect_sample("csv", "TITLE,A\nAUTHOR NAMES,Moe,Doe\nDOI,10.1/x\n\nTITLE,B\n",
+                  "1-3 title=A authors=Moe; Doe doi=10.1/x\n5 title=B\n");
+    expect_sample("csv",
+                  "Item Title,Item DOI,PubMed ID\nA,Doi 10.1/x,PUBMED 12\n"
+                  "B,https://doi-org.proxy.example/10.1/y,\"31,000,001\"\n",
+                  "2 title=A doi=10.1/x pmid=12\n"
+                  "3 title=B doi=10.1/y warning malformedIdentifier 3 PubMed ID\n");
+}
+END_TEST
+
+START_TEST(vendors_ris_is_read_whole) {
+    expect_sample("ris",
+                  "TY  - JOUR\nTI  - A\nC2  - 12\nDB  - Scopus\nER  -\nNL  - x\n\nTI  - B\nTY  - JOUR\n"
+                  "C2  - 13\nER  -\n",
+                  "1-5 title=A pmid=12\n8-11 title=B\n");
+    expect_sample("ris", "TY  - JOUR\nAB  - x\nAB  - y\nDO  - 10.1/x\nS1 [pii]\nUR  - http://a\nhttp://b\nER  -\n",
+                  "1-8 abstract=x\ny doi=10.1/x url=http://a\n");
+}
+END_TEST
+
+START_TEST(ambiguous_and_damaged_files_are_refused) {
+    expect_sample("csv", "What,DOI\nTea and iron,10.1/x\n", "refused noTitleColumn 2 1 What\n");
+    expect_sample("csv", "Title,Year\nA,2019\nYear,Title\n2020,B\n",
+                  "2 title=A year=2019\nrefused secondHeader 3 0 \n");
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nER  -\n%0 Book\n%T B\n", "1-3 title=A\nrefused unreadableFile 0 0 \n");
+    expect_sample("bibtex", "@book{a,title={A {x}\n@book{b,title={B}}@book{c,title={C}}",
+                  "1-2 refused malformedEntry 0 \n3 title=B\n4 title=C\n");
+    expect_sample("endnote-xml", "<xml><records><record><titles><title>A", "refused unreadableFile 0 0 \n");
+    expect_sample(NULL, "<!DOCTYPE xml [<!ENTITY a \"b\">]><xml>&a;</xml>", "refused unreadableFile 0 0 \n");
+    expect_sample(NULL, "<html><body>Sign in</body></html>", "refused unreadableFile 0 0 \n");
+}
+END_TEST
+
+START_TEST(the_user_maps_columns_and_the_summary_reports_them) {
+    struct evd_column_mapping mappings[] = {{EVD_TEXT("what"), EVD_TEXT("title")},
+                                            {EVD_TEXT("Year"), EVD_TEXT("ignore")}};
+    struct evd_reference_options options = {
+        .mappings = mappings, .mapping_count = 2, .encoding = EVD_TEXT("macintosh")};
+    struct reading reading;
+    ck_assert_str_eq(reading_tell(&reading, EVD_TEXT("What,Title,Year\nM\x9Fsli,Dr,2019\n"), &options),
+                     "2 title=Müsli\n");
+    ck_assert_str_eq(reading.summary.encoding, "macintosh");
+    ck_assert_uint_eq(reading.summary.column_count, 3);
+    for (size_t i = 0; i < 3; i++)
+        ck_assert(evd_text_equal(reading.summary.columns[i].field, evd_text_from(i == 0 ? "title" : "")));
+    reading_done(&reading);
+    expect_reading(EVD_TEXT("Title,Year\n"), &options, "refused unknownColumn 0 0 what\n");
+    mappings[0].field = EVD_TEXT("heading");
+    expect_reading(EVD_TEXT("What,Year\n"), &options, "refused unknownMember 0 0 \n");
+}
+END_TEST
+
+START_TEST(converted_text_is_read_across_windows) {
+    struct evd_arena arena;
+    struct evd_buffer file;
+    struct reading plain;
+    evd_arena_init(&arena, SIZE_MAX);
+    evd_buffer_init(&file, &arena, 4 * EVD_TABLE_RECORD_BYTES);
+    evd_buffer_add_text(&file, EVD_TEXT("title,year,notes\n"));
+    for (int i = 0; i < 500; i++)
+        evd_buffer_print(&file, "β %d,2019,\"%020000d\"\r\n", i, i);
+    ck_assert_uint_gt(file.size_bytes, 2 * EVD_TABLE_RECORD_BYTES);
+    expect_reading(to_utf16(evd_buffer_text(&file), &arena), &detect,
+                   reading_tell(&plain, evd_buffer_text(&file), &detect));
+    ck_assert_uint_eq(plain.read, 500);
+    reading_done(&plain);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("formats", each_format_is_detected_from_its_content, tables_are_read_as_people_save_them,
+              vendors_ris_is_read_whole, ambiguous_and_damaged_files_are_refused,
+              the_user_maps_columns_and_the_summary_reports_them, converted_text_is_read_across_windows)

@@ -1,0 +1,105 @@
+/*
+ * XLSX: cell types, the choice of sheet, and the bounds on inflated size.
+ */
+#include "reading.h"
+
+#include <zip.h>
+
+#define TEXT_CELL(text) "<c t='inlineStr'><is><t>" text "</t></is></c>"
+#define HEADER          "<row>" TEXT_CELL("Title") TEXT_CELL("Year") TEXT_CELL("Custom ID") "</row>"
+#define SHEET(rows)     "<worksheet><sheetData>" rows "</sheetData></worksheet>"
+
+static char archive[256 * 1024];
+
+/* Valid until the next call. The second sheet is the archive's last entry. */
+static struct evd_text workbook(const char *first, const char *second) {
+    const char *const parts[][2] = {
+        {"xl/workbook.xml", "<workbook><sheet name='One' r:id='a'/><sheet name='Two' r:id='b'/></workbook>"},
+        {"xl/_rels/workbook.xml.rels",
+         "<R><R Id='a' Type='/worksheet' Target='a'/><R Type='/styles' Target='f'/>"
+         "<R Id='b' Type='/worksheet' Target='/xl/b'/><R Type='/sharedStrings' Target='s'/></R>"},
+        {"xl/s", "<sst><si><r><t>Rich_x000A_</t></r><r><t>text</t></r><rPh><t>hint</t></rPh></si></sst>"},
+        {"xl/f", "<s><numFmt numFmtId='164' formatCode='0000'/><cellStyleXfs><xf/></cellStyleXfs>"
+                 "<cellXfs><xf/><xf numFmtId='14'/><xf numFmtId='164'/></cellXfs></s>"},
+        {"xl/a", first},
+        {"xl/b", second}};
+    zip_source_t *file = zip_source_buffer_create(NULL, 0, 0, NULL);
+    zip_t *zip = zip_open_from_source(file, ZIP_TRUNCATE, NULL);
+    zip_source_keep(file);
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        ck_assert_int_ge(zip_file_add(zip, parts[i][0], zip_source_buffer(zip, parts[i][1], strlen(parts[i][1]), 0), 0),
+                         0);
+    ck_assert_int_eq(zip_close(zip), 0);
+    ck_assert_int_eq(zip_source_open(file), 0);
+    zip_int64_t size = zip_source_read(file, archive, sizeof archive);
+    zip_source_free(file);
+    return (struct evd_text){archive, (size_t)size};
+}
+
+START_TEST(cells_are_read_as_the_spreadsheet_shows_them) {
+    expect_reading(
+        workbook(SHEET("<row>" TEXT_CELL("Read me") "</row>"),
+                 SHEET(HEADER "<row><c t='s'><v>0</v></c><c s='1'><v>43588</v></c><c s='2'><v>7</v></c></row>"
+                              "<row r='5'><c t='str'><f>A1</f><v>B</v></c><c r='C5'><v>3.1000001E7</v></c></row>"
+                              "<row><c t='str'><v>C</v></c><c/><c><v>12345678901234567</v></c></row>")),
+        &(struct evd_reference_options){0},
+        "2 title=Rich\ntext year=2019 customId=0007\n3-4 empty\n5 title=B customId=31000001\n"
+        "6 title=C warning lostDigits 3 Custom ID\n");
+}
+END_TEST
+
+static bool is_title(const void *context, struct evd_text name) {
+    (void)context;
+    return evd_text_equal(name, EVD_TEXT("Title"));
+}
+
+START_TEST(one_of_two_tables_must_be_chosen_and_its_cells_are_exact) {
+    struct evd_text file = workbook(SHEET(HEADER), SHEET(HEADER "<row>" TEXT_CELL(" 007 ") "</row>"));
+    struct evd_table_options options = {.is_known = is_title};
+    struct evd_table_refusal refusal;
+    struct evd_table_row row;
+    struct evd_table *table;
+    struct evd_arena arena;
+    evd_arena_init(&arena, TEXT_READER_BYTES);
+    ck_assert(!evd_table_open(file, &options, &arena, &table, &refusal));
+    ck_assert_str_eq(refusal.message.bytes, "More than one sheet holds a table. Choose a sheet: One, Two.");
+    options.sheet = EVD_TEXT("two");
+    ck_assert(evd_table_open(file, &options, &arena, &table, &refusal));
+    ck_assert_int_eq(evd_table_next(table, &row, &refusal), EVD_TABLE_ROW);
+    ck_assert_uint_eq(row.count, 3);
+    ck_assert(evd_text_equal(row.cells[0].text, EVD_TEXT(" 007 ")));
+    ck_assert_int_eq(evd_table_next(table, &row, &refusal), EVD_TABLE_END);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+/* The arena is far smaller than the bomb, and aborts if it is exceeded. */
+static void expect_refused(struct evd_text file, const char *reason) {
+    struct evd_table_refusal refusal;
+    struct evd_table *table;
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    ck_assert(!evd_table_open(file, &(struct evd_table_options){.is_known = is_title}, &arena, &table, &refusal));
+    ck_assert_msg(strstr(refusal.message.bytes, reason) != NULL, "%s", refusal.message.bytes);
+    evd_arena_done(&arena);
+}
+
+START_TEST(a_zip_bomb_is_refused_even_if_it_lies_about_its_size) {
+    enum { SIZE_OFFSET = 24 }; /* of the inflated size in a central directory entry */
+    static char bomb[24 * EVD_MIB];
+    memset(bomb, ' ', sizeof bomb - 1);
+    struct evd_text file = workbook(SHEET(""), bomb);
+    expect_refused(file, "inflated bytes");
+    size_t entry = file.size_bytes;
+    while (memcmp(archive + entry, "PK\1\2", 4) != 0)
+        entry--;
+    memcpy(archive + entry + SIZE_OFFSET, (const uint8_t[]){100, 0, 0, 0}, 4);
+    expect_refused(file, "larger than it declares");
+    file.size_bytes /= 2;
+    expect_refused(file, "cut off");
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: XLSX", cells_are_read_as_the_spreadsheet_shows_them,
+              one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
+              a_zip_bomb_is_refused_even_if_it_lies_about_its_size)
