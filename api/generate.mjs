@@ -385,7 +385,7 @@ function success(command) {
 }
 
 // Bodies: JSON, or a file of references.
-const fileTypes = ['text/csv', 'text/tab-separated-values', 'application/x-research-info-systems'];
+const fileTypes = ['text/csv', 'text/tab-separated-values', 'application/x-research-info-systems', 'application/octet-stream'];
 
 function requestBody(command) {
   if (!command.references)

@@ -52,8 +52,8 @@ description: |
     the same key gives the same `Location` for ever.
   - **Long answers** come in pieces (`Transfer-Encoding: chunked`). One that cannot be finished is cut off, and HTTP clients
     then report an error: such a file is not whole, throw it away and ask again.
-  - **Files** of references are sent as they are: `text/csv`, `text/tab-separated-values` or
-    `application/x-research-info-systems`, in UTF-8, with a `Content-Length`.
+  - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
+    The format and the encoding are detected from the content.
   - **Bodies** are otherwise `application/json`, UTF-8, with a `Content-Length` and no `Content-Encoding`, at most 32 levels deep. A
     member the request does not have is a 400: a misspelt base must never be ignored. A member that occurs twice is one
     too, and so is a query parameter the path does not take. An optional member may be left out or `null`; both mean the same. `maxLength` counts characters as everywhere in

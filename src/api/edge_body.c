@@ -10,6 +10,17 @@ static const struct {
     {EVD_TEXT_INIT("text/csv"), EVD_MEDIA_CSV},
     {EVD_TEXT_INIT("text/tab-separated-values"), EVD_MEDIA_TSV},
     {EVD_TEXT_INIT("application/x-research-info-systems"), EVD_MEDIA_RIS},
+    {EVD_TEXT_INIT("application/octet-stream"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("text/plain"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/xml"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("text/xml"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/nbib"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/x-bibtex"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("text/x-bibtex"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/x-endnote-refer"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/x-inst-for-scientific-info"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/vnd.ms-excel"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"), EVD_MEDIA_FILE},
 };
 
 /* Cuts what comes before the first `at` off *rest, trimmed. */
@@ -21,20 +32,28 @@ static struct evd_text cut(struct evd_text *rest, char at) {
     return evd_text_trim(before);
 }
 
-/* Whatever else the parameters say, text that is not UTF-8 is not what it claims to be here. */
-static bool is_utf8(struct evd_text parameters) {
+static bool is_detected_charset(struct evd_text name) {
+    static const char *const detected[] = {"utf-8",    "us-ascii",     "utf-16",    "utf-16le",
+                                           "utf-16be", "windows-1252", "iso-8859-1"};
+    if (name.size_bytes > 2 && name.bytes[0] == '"' && name.bytes[name.size_bytes - 1] == '"')
+        name = (struct evd_text){name.bytes + 1, name.size_bytes - 2};
+    for (size_t i = 0; i < sizeof detected / sizeof *detected; i++)
+        if (evd_text_equal_ignoring_case(name, evd_text_from(detected[i]))) return true;
+    return false;
+}
+
+/* The reader detects the encoding itself, so a charset that it would not detect is refused rather than misread. */
+static bool has_readable_charset(struct evd_text parameters) {
     while (parameters.size_bytes > 0) {
         struct evd_text value = cut(&parameters, ';'), name = cut(&value, '=');
-        if (!evd_text_equal_ignoring_case(name, EVD_TEXT("charset"))) continue;
-        value = evd_text_trim(value);
-        bool plain = evd_text_equal_ignoring_case(value, EVD_TEXT("utf-8"));
-        if (!plain && !evd_text_equal_ignoring_case(value, EVD_TEXT("\"utf-8\""))) return false;
+        if (evd_text_equal_ignoring_case(name, EVD_TEXT("charset")) && !is_detected_charset(evd_text_trim(value)))
+            return false;
     }
     return true;
 }
 
 static bool is_file(struct evd_text type, struct evd_text parameters, enum evd_media *ret_media) {
-    if (!is_utf8(parameters)) return false;
+    if (!has_readable_charset(parameters)) return false;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         if (!evd_text_equal_ignoring_case(type, files[i].type)) continue;
         *ret_media = files[i].media;

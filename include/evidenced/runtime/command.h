@@ -37,7 +37,8 @@ enum evd_media {
     EVD_MEDIA_JSON, /* application/json; becomes the request struct */
     EVD_MEDIA_CSV,  /* text/csv, text/tab-separated-values, application/x-research-info-systems: as it came */
     EVD_MEDIA_TSV,
-    EVD_MEDIA_RIS
+    EVD_MEDIA_RIS,
+    EVD_MEDIA_FILE /* any other file; its content shows the format */
 };
 
 /* What a command may write: each is proved by the conformance check of test builds. */

@@ -28,6 +28,7 @@ static enum evd_reference_format format_of(enum evd_media media) {
     case EVD_MEDIA_TSV: return EVD_REFERENCE_TSV;
     case EVD_MEDIA_RIS: return EVD_REFERENCE_RIS;
     case EVD_MEDIA_CSV:
+    case EVD_MEDIA_FILE:
     case EVD_MEDIA_JSON: break;
     }
     return EVD_REFERENCE_CSV;
