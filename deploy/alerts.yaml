@@ -81,6 +81,22 @@ groups:
           summary: "{{ $value }} operations of {{ $labels.instance }} do not go on"
           description: A record they need cannot be read; `operation-stuck` in the log names them.
 
+      - alert: EvidencedClockSkew
+        expr: max by (job) (evidenced_clock_skew_seconds) - min by (job) (evidenced_clock_skew_seconds) > 0.25
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The daemons' clocks differ by more than 250 ms
+          description: Leases expire early or late. Fix time synchronisation; evidenced_clock_skew_seconds shows the host.
+
+      - alert: EvidencedClockSkewCritical
+        expr: max by (job) (evidenced_clock_skew_seconds) - min by (job) (evidenced_clock_skew_seconds) > 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The daemons' clocks differ by more than one second
+          description: Leases expire early or late. Fix time synchronisation; evidenced_clock_skew_seconds shows the host.
+
       - alert: EvidencedClockBehind
         expr: increase(evidenced_clock_drift_total[10m]) > 0
         labels: { severity: critical }

@@ -38,6 +38,7 @@ static enum evd_outcome_code outcome_of(enum evd_store_status status) {
     case EVD_STORE_CORRUPT: return EVD_STORE_IS_CORRUPT;
     case EVD_STORE_CONFLICT:
     case EVD_STORE_DUPLICATE:
+    case EVD_STORE_TOO_LARGE:
     case EVD_STORE_UNKNOWN:
     case EVD_STORE_UNAVAILABLE: break;
     }

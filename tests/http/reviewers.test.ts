@@ -1,9 +1,10 @@
 // Many at once, and then a count: nothing lost, nothing doubled.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { newKey, type Caller, type Reply, type Schemas } from './support/caller.js';
+import { newKey } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { Review } from './support/review.js';
+import { recount, retries, work } from './support/workload.js';
 
 const daemons: Daemon[] = [];
 after(() => Promise.all(daemons.map(daemon => daemon.done())));
@@ -15,69 +16,6 @@ async function start(options: Record<string, string> = {}, environment: Record<s
 }
 
 const reviewers = 8;
-let exhausted = 0; // answers RetryableConflict
-
-/** Send it until there is an answer that is not "again later": what every client does. Never with another key. */
-async function sendUntilAnswered(person: Caller, path: string, body: unknown, key: string, whenGone: () => Promise<void>): Promise<Reply> {
-  for (;;) {
-    let reply: Reply;
-    try {
-      reply = await person.post(path, body, key);
-    } catch (error) {
-      if (!(error instanceof TypeError)) throw error; // fetch's own: the connection broke
-      await whenGone();
-      continue;
-    }
-    if (reply.status < 400 || !reply.problem.retryable) return reply;
-    if (reply.problem.outcome === 'RetryableConflict') exhausted++;
-  }
-}
-
-type Sent = { key: string; receipt: Schemas['SessionReceipt'] };
-
-/** One reviewer's way through the studies: a Save, then a Complete. All receipts. */
-async function work(review: Review, person: Caller, studies: string[], value: number, whenGone: () => Promise<void>, onReceipt: () => void = () => {}): Promise<Map<string, Sent[]>> {
-  const done = new Map<string, Sent[]>();
-  for (const study of studies) {
-    const steps: [string, Schemas['SaveRequest']][] = [
-      ['save', review.body({ randomised: true, participants: value })],
-      ['complete', review.body({ blinding: 'double', remarks: `by ${value}` })],
-    ];
-    const receipts: Sent[] = [];
-    for (const [verb, body] of steps) {
-      const key = newKey();
-      const base = receipts.at(-1)?.receipt.versionId ?? null;
-      const reply = await sendUntilAnswered(person, `${review.session(study)}/${verb}`, { ...body, baseVersion: base }, key, whenGone);
-      assert.equal(reply.status, 200, reply.text);
-      receipts.push({ key, receipt: reply.json });
-      onReceipt();
-    }
-    done.set(study, receipts);
-  }
-  return done;
-}
-
-/** Every receipt is in the history, in its order, and nothing else is; the study counts everybody once. */
-async function recount(review: Review, people: Caller[], all: Map<string, Sent[]>[]): Promise<void> {
-  for (const [at, person] of people.entries())
-    for (const [study, sent] of all[at]!) {
-      const versions = (await person.get(`${review.session(study)}/versions`)).json.items as Schemas['SessionVersionRow'][];
-      assert.deepEqual(versions.map(one => [one.versionId, one.commandId, one.kind]),
-        [[sent[0]!.receipt.versionId, sent[0]!.key, 'Save'], [sent[1]!.receipt.versionId, sent[1]!.key, 'Complete']]);
-      const session = (await person.get(review.session(study))).json as Schemas['SessionView'];
-      const values = Object.fromEntries(session.answers.map(answer => [answer.question, answer.value]));
-      assert.deepEqual(values, { randomised: true, participants: at + 1, blinding: 'double', remarks: `by ${at + 1}` });
-    }
-  for (const study of all[0]!.keys()) {
-    const entry = ((await review.admin.get(`${review.path}/studies/${study}`)).json as Schemas['StudyView']).forms[0]!;
-    assert.deepEqual([entry.places, entry.completed, entry.qualifying, entry.ready], [people.length, people.length, people.length, true]);
-    assert.deepEqual(entry.members!.map(one => one.reviewerId).sort(), people.map(one => one.id).sort());
-    const stamps = all.flatMap(one => one.get(study)!.map(({ receipt }) => receipt.stamp));
-    assert.equal(new Set(stamps).size, stamps.length, 'no two commands on a study have one stamp');
-    const studyVersions = all.flatMap(one => one.get(study)!.map(({ receipt }) => receipt.studyVersion)).sort((a, b) => a - b);
-    assert.deepEqual(studyVersions, Array.from({ length: 2 * people.length }, (_, i) => i + 2), 'each command moved the study by one');
-  }
-}
 
 const people = (review: Review, count = reviewers) => Promise.all(Array.from({ length: count }, () => review.member('reviewer')));
 const never = async () => { throw new Error('the connection broke'); };
@@ -128,7 +66,7 @@ test('ten reviewers at three daemons, one killed and one told to stop in the mid
     const review = await Review.ready(stays, 20, { target: 10 });
     const all = await people(review, 10);
     let receipts = 0;
-    exhausted = 0;
+    retries.conflicts = 0;
     const onReceipt = () => {
       receipts++;
       if (receipts === 60) void dies.kill();
@@ -142,7 +80,7 @@ test('ten reviewers at three daemons, one killed and one told to stop in the mid
     assert.equal(await stops.ended(), 0);
     for (const person of all) person.moveTo(stays);
     await recount(review, all, done);
-    test.diagnostic(`${exhausted} answers RetryableConflict`);
+    test.diagnostic(`${retries.conflicts} answers RetryableConflict`);
   });
 
 /** Two of the points lie in the embedded store. */

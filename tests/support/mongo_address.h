@@ -8,7 +8,10 @@
 
 enum { MONGO_ADDRESS_BYTES = 1024 };
 
-/** The server's address with another database, evidenced_test_<name>. False: it is none, or too long. */
+/** The start of this run's database names, so that concurrent runs can share a server. */
+const char *mongo_database_prefix(void);
+
+/** The server's address with another database, <prefix><name>. False: it is none, or too long. */
 bool mongo_address_of(const char *server, const char *name, char ret_address[MONGO_ADDRESS_BYTES]);
 
 #endif

@@ -28,13 +28,13 @@ static int show(mongoc_client_t *client) {
 }
 
 static int clean(mongoc_client_t *client) {
-    static const char ours[] = "evidenced_test_";
+    const char *ours = mongo_database_prefix();
     bson_error_t error;
     bool done = true;
     char **names = mongoc_client_get_database_names_with_opts(client, NULL, &error);
     if (names == NULL) return fail(&error);
     for (char **name = names; done && *name != NULL; name++) {
-        if (strncmp(*name, ours, sizeof ours - 1) != 0) continue;
+        if (strncmp(*name, ours, strlen(ours)) != 0) continue;
         mongoc_database_t *database = mongoc_client_get_database(client, *name);
         done = mongoc_database_drop(database, &error);
         mongoc_database_destroy(database);

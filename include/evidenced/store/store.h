@@ -119,7 +119,8 @@ enum evd_store_status {
     EVD_STORE_UNKNOWN,     /* the commit's fate is not known yet */
     EVD_STORE_UNAVAILABLE, /* the store cannot be reached or is recovering; nothing was written */
     EVD_STORE_FULL,        /* no space left within the safety margin; nothing was written */
-    EVD_STORE_CORRUPT      /* stored bytes are not what was written */
+    EVD_STORE_CORRUPT,     /* stored bytes are not what was written */
+    EVD_STORE_TOO_LARGE    /* the commit exceeds a server limit, so a retry cannot help; nothing was written */
 };
 
 struct evd_store_result {
@@ -197,6 +198,7 @@ void evd_store_observe(struct evd_store *store, evd_store_observer *observer, vo
 struct evd_store_figures {
     uint64_t commits, conflicts, unknown, recoveries, free_bytes;
     uint64_t messages, waited_us; /* to a store in other processes, and how long they were waited for in all */
+    int64_t clock_skew_ms;        /* this host's clock minus the database server's, as of the last probe */
     bool open;                    /* commits can be made */
 };
 void evd_store_figures(struct evd_store *store, struct evd_store_figures *ret_figures);

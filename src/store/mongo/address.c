@@ -41,18 +41,18 @@ static void set_ours(mongoc_uri_t *uri, const struct evd_mongo_options *options)
     set_concerns(uri);
     if (!mongoc_uri_has_option(uri, MONGOC_URI_DIRECTCONNECTION))
         (void)mongoc_uri_set_option_as_bool(uri, MONGOC_URI_DIRECTCONNECTION, false);
-    (void)mongoc_uri_set_appname(uri, "evidenced");
+    (void)mongoc_uri_set_appname(uri, EVD_MONGO_APP_NAME);
 }
 
 mongoc_uri_t *evd_mongo_uri_new(const struct evd_mongo_options *options, char ret_error[EVD_MONGO_ERROR_BYTES]) {
     bson_error_t error;
     mongoc_uri_t *uri = mongoc_uri_new_with_error(options->uri, &error);
     if (uri == NULL) {
-        (void)EVD_REFUSE(ret_error, "The store's address is none that MongoDB knows: %s.", error.message);
+        (void)EVD_REFUSE(ret_error, "The MongoDB URI is invalid: %s.", error.message);
         return NULL;
     }
     if (options->password != NULL && !mongoc_uri_set_password(uri, options->password)) {
-        (void)EVD_REFUSE(ret_error, "The store's password is no UTF-8 text.");
+        (void)EVD_REFUSE(ret_error, "The MongoDB password is not valid UTF-8.");
         mongoc_uri_destroy(uri);
         return NULL;
     }

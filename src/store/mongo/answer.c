@@ -5,7 +5,8 @@
 
 enum {
     WRITE_CONFLICT = 112,
-    NO_SUCH_TRANSACTION = 251,
+    TRANSACTION_TOO_LARGE = 257,
+    TRANSACTION_TOO_LARGE_FOR_CACHE = 388,
     OUT_OF_DISK = 14031,
 };
 
@@ -20,9 +21,19 @@ void evd_mongo_complain(struct evd_mongo *store, const char *complaint) {
     (void)pthread_mutex_unlock(&store->mutex);
 }
 
-/* The server's own words may name a host, a collection or a key, never what a reviewer wrote. */
+static bool is_conflict(const bson_error_t *error) {
+    return error->code == WRITE_CONFLICT || error->code == EVD_MONGO_NO_SUCH_TRANSACTION;
+}
+
+static bool is_too_large(const bson_error_t *error) {
+    return error->code == TRANSACTION_TOO_LARGE || error->code == TRANSACTION_TOO_LARGE_FOR_CACHE;
+}
+
+/* Keeps the errors that can explain an outage. They may name a host, a collection or a key, never a reviewer's text. */
 static void complain(struct evd_mongo *store, const bson_error_t *error) {
     char words[EVD_STORE_COMPLAINT_BYTES];
+    if (error->code == WRITE_CONFLICT) atomic_store(&store->saw_conflict, true);
+    if (is_conflict(error) || is_too_large(error)) return;
     (void)snprintf(words, sizeof words, "%s (%u)", error->message, error->code);
     evd_mongo_complain(store, words);
 }
@@ -37,7 +48,8 @@ enum evd_store_status evd_mongo_status_of_statement(struct evd_mongo *store, con
     if (error->domain == MONGOC_ERROR_SERVER_SELECTION)
         return EVD_STORE_CONFLICT; /* whoever runs again waits for one */
     if (error->code == OUT_OF_DISK) return EVD_STORE_FULL;
-    if (error->code == WRITE_CONFLICT || error->code == NO_SUCH_TRANSACTION) return EVD_STORE_CONFLICT;
+    if (is_too_large(error)) return EVD_STORE_TOO_LARGE;
+    if (is_conflict(error)) return EVD_STORE_CONFLICT;
     return is_transient(reply) ? EVD_STORE_CONFLICT : EVD_STORE_UNAVAILABLE;
 }
 
@@ -55,8 +67,8 @@ enum evd_store_status evd_mongo_status_of_commit(struct evd_mongo *store, bool c
     if (!committed) complain(store, error);
     if (has_write_concern_error(reply)) return EVD_STORE_UNKNOWN;
     if (committed) return EVD_STORE_OK;
-    if (error->code == WRITE_CONFLICT || error->code == NO_SUCH_TRANSACTION || is_transient(reply))
-        return EVD_STORE_CONFLICT;
+    if (is_too_large(error)) return EVD_STORE_TOO_LARGE;
+    if (is_conflict(error) || is_transient(reply)) return EVD_STORE_CONFLICT;
     return EVD_STORE_UNKNOWN;
 }
 

@@ -144,7 +144,7 @@ static bool build_watched(struct build *build) {
     build->begun_ms = evd_clock_monotonic_ms(build->store->clock);
     if (build->building.indexes[0] != '\0') tell_stage(build, EVD_MONGO_BEGUN);
     if (pthread_create(&thread, NULL, run, build) != 0)
-        return EVD_REFUSE(build->ret_error, "There is no thread to build indexes on.");
+        return EVD_REFUSE(build->ret_error, "Cannot start a thread for the index build.");
     watch(build);
     (void)pthread_join(thread, NULL);
     if (build->is_built && build->has_told) tell_stage(build, EVD_MONGO_BUILT);

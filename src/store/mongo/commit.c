@@ -19,6 +19,7 @@ static enum evd_store_status commit_once(const struct evd_mongo_txn *txn) {
 }
 
 static void count(struct evd_mongo *store, enum evd_store_status status) {
+    if (status == EVD_STORE_OK) evd_mongo_complain(store, ""); /* earlier errors do not explain a later outage */
     if (status == EVD_STORE_OK) (void)atomic_fetch_add(&store->commits, 1);
     if (status == EVD_STORE_CONFLICT) (void)atomic_fetch_add(&store->conflicts, 1);
     if (status == EVD_STORE_UNKNOWN) (void)atomic_fetch_add(&store->unknown, 1);

@@ -12,6 +12,7 @@
  *   read.c       get and scan
  *   write.c      the writes of a commit, a bulk for each collection
  *   commit.c     commit, the same commit again, confirm
+ *   abort.c      aborting our own and abandoned transactions
  *   swap.c       one write without a transaction
  *   answer.c     what an error means for the caller
  */
@@ -28,6 +29,8 @@
 
 #define EVD_REFUSE(ret_error, ...) ((void)snprintf((ret_error), EVD_MONGO_ERROR_BYTES, __VA_ARGS__), false)
 
+#define EVD_MONGO_APP_NAME "evidenced"
+
 struct evd_mongo {
     struct evd_store base;
     const struct evd_clock *clock;
@@ -36,7 +39,10 @@ struct evd_mongo {
     mongoc_session_opt_t *session_options; /* snapshot, journaled majority */
     mongoc_write_concern_t *majority;
     int64_t message_ms; /* the longest one message may take */
+    bool is_sharded;
     atomic_bool has_primary;
+    atomic_bool saw_conflict; /* since the last search for abandoned transactions */
+    atomic_llong clock_skew_ms;
     atomic_ullong commits, conflicts, unknown, messages, waited_us;
     atomic_llong mended_ms; /* when it was last looked whether something is missing; 0: never */
     pthread_mutex_t mutex;  /* of the complaint */
@@ -103,6 +109,17 @@ bool evd_mongo_build(const struct evd_mongo *store, mongoc_client_t *client, mon
 
 /** Have the driver tell this store of messages and of primaries, before the first connection. */
 void evd_mongo_monitor(struct evd_mongo *store);
+
+/** How many of this thread's abortTransaction commands a server has confirmed. */
+unsigned evd_mongo_confirmed_aborts(void);
+
+/* abort.c */
+
+/** Abort the transaction if it is open on the server. Retries for about two seconds if there is no primary. */
+void evd_mongo_abort(struct evd_mongo_txn *txn);
+
+/** After a write conflict, abort the transactions of any daemon that have been idle for a whole command deadline. */
+void evd_mongo_abort_abandoned(struct evd_mongo *store, mongoc_client_t *client);
 
 /* session.c */
 
@@ -181,7 +198,7 @@ int64_t evd_mongo_lifetime_ms(mongoc_client_t *client, const struct evd_mongo_op
 
 /* answer.c */
 
-enum { EVD_MONGO_DUPLICATE_KEY = 11000 };
+enum { EVD_MONGO_DUPLICATE_KEY = 11000, EVD_MONGO_NO_SUCH_TRANSACTION = 251 };
 
 /** Keep what is wrong, for whoever asks the store. */
 void evd_mongo_complain(struct evd_mongo *store, const char *complaint);

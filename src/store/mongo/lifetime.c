@@ -24,16 +24,15 @@ static int64_t limit_s(mongoc_client_t *client) {
 
 static void warn(const struct evd_mongo_options *options, int64_t limit) {
     char sentence[EVD_MONGO_ERROR_BYTES] =
-        "MongoDB does not say how long transactions may stay open (transactionLifetimeLimitSeconds), so the usual 60 "
-        "seconds are assumed. If they may for longer, a change of somebody's roles can be confirmed too early: set 60 "
-        "at most on every member, or let the daemon's user read it (role clusterMonitor on admin; not through a "
-        "mongos).";
+        "Cannot read transactionLifetimeLimitSeconds from MongoDB; assuming the default of 60. If it is higher, a role "
+        "change may be confirmed too early. Keep it at 60 or less on every member, or grant the daemon's user "
+        "clusterMonitor on admin (replica sets only).";
     if (options->warn == NULL || (limit > 0 && limit <= USUAL_S)) return;
     if (limit > 0)
         (void)snprintf(sentence, sizeof sentence,
-                       "MongoDB lets transactions stay open for %" PRId64 " seconds (transactionLifetimeLimitSeconds). "
-                       "When a daemon is killed, the studies it was writing to wait that long, and so do changes of "
-                       "roles: 60 are more than enough.",
+                       "MongoDB lets transactions stay open for %" PRId64
+                       " seconds (transactionLifetimeLimitSeconds). After a daemon is killed, confirming a role change "
+                       "takes at least that long. Set it to 60 or less.",
                        limit);
     options->warn(options->warn_self, sentence);
 }

@@ -7,18 +7,40 @@
 
 enum { SETUP_MS = INT32_MAX };
 
+/* The server read its clock between request and reply, which bounds the skew. The estimate moves only as far as the
+ * bounds require, so a slow reply does not look like skew. */
+static void update_clock_skew(struct evd_mongo *store, const bson_t *hello, int64_t sent_ms) {
+    bson_iter_t time;
+    if (!bson_iter_init_find(&time, hello, "localTime")) return;
+    int64_t server_ms = bson_iter_date_time(&time), skew_ms = atomic_load(&store->clock_skew_ms);
+    int64_t min_ms = sent_ms - server_ms, max_ms = evd_clock_wall_ms(store->clock) - server_ms;
+    if (skew_ms < min_ms) skew_ms = min_ms;
+    if (skew_ms > max_ms) skew_ms = max_ms;
+    atomic_store(&store->clock_skew_ms, skew_ms);
+}
+
+static bool ping(struct evd_mongo *store, mongoc_client_t *client) {
+    bson_t *command = BCON_NEW("hello", BCON_INT32(1)), reply;
+    bson_error_t error;
+    int64_t sent_ms = evd_clock_wall_ms(store->clock);
+    bool replied = mongoc_client_command_simple(client, "admin", command, NULL, &reply, &error);
+    if (replied)
+        update_clock_skew(store, &reply, sent_ms);
+    else
+        evd_mongo_complain(store, error.message);
+    bson_destroy(&reply);
+    bson_destroy(command);
+    return replied;
+}
+
 /* A ping that the primary answers: a majority elected it, so it can commit. */
 static struct evd_store_result mongo_probe(struct evd_store *base, int64_t deadline_ms) {
     struct evd_mongo *store = (struct evd_mongo *)base;
     mongoc_client_t *client = mongoc_client_pool_try_pop(store->pool);
-    bson_t ping = BSON_INITIALIZER;
-    bson_error_t error;
     if (client == NULL) /* all are in use: that it works is shown by those that use them */
         return evd_store_status_result(atomic_load(&store->has_primary) ? EVD_STORE_OK : EVD_STORE_UNAVAILABLE);
-    (void)bson_append_int32(&ping, "ping", -1, 1);
-    bool answers = evd_mongo_await_primary(store, client, deadline_ms) &&
-                   mongoc_client_command_simple(client, "admin", &ping, NULL, NULL, &error);
-    bson_destroy(&ping);
+    bool answers = evd_mongo_await_primary(store, client, deadline_ms) && ping(store, client);
+    if (answers) evd_mongo_abort_abandoned(store, client);
     mongoc_client_pool_push(store->pool, client);
     return evd_store_status_result(answers ? EVD_STORE_OK : EVD_STORE_UNAVAILABLE);
 }
@@ -31,6 +53,7 @@ static void mongo_figures(struct evd_store *base, struct evd_store_figures *ret_
         .unknown = atomic_load(&store->unknown),
         .messages = atomic_load(&store->messages),
         .waited_us = atomic_load(&store->waited_us),
+        .clock_skew_ms = atomic_load(&store->clock_skew_ms),
         .open = atomic_load(&store->has_primary),
     };
 }
@@ -76,7 +99,7 @@ static mongoc_session_opt_t *session_options_new(const struct evd_mongo *store) 
     mongoc_transaction_opts_set_write_concern(transaction, store->majority);
     mongoc_transaction_opts_set_max_commit_time_ms(transaction, store->message_ms);
     mongoc_session_opts_set_default_transaction_opts(session, transaction);
-    mongoc_session_opts_set_causal_consistency(session, false); /* each transaction has a session of its own */
+    mongoc_session_opts_set_causal_consistency(session, true); /* see advance_to_cluster_time */
     mongoc_read_concern_destroy(snapshot);
     mongoc_transaction_opts_destroy(transaction);
     return session;
@@ -107,28 +130,28 @@ static mongoc_client_t *patient_client_new(const mongoc_uri_t *uri, char *ret_er
     if (client != NULL)
         (void)mongoc_client_set_error_api(client, MONGOC_ERROR_API_VERSION_2);
     else
-        (void)EVD_REFUSE(ret_error, "The store cannot be connected to: %s.", error.message);
+        (void)EVD_REFUSE(ret_error, "Cannot connect to MongoDB: %s.", error.message);
     return client;
 }
 
-static bool stands_alone(const mongoc_server_description_t *server) {
-    return strcmp(mongoc_server_description_type(server), "Standalone") == 0;
+static bool has_type(const mongoc_server_description_t *server, const char *type) {
+    return strcmp(mongoc_server_description_type(server), type) == 0;
 }
 
-static bool find_primary(const struct evd_mongo *store, mongoc_client_t *client, int64_t start_ms, char *ret_error) {
+static bool find_primary(struct evd_mongo *store, mongoc_client_t *client, int64_t start_ms, char *ret_error) {
     bson_error_t error;
     int64_t deadline_ms = evd_clock_monotonic_ms(store->clock) + start_ms;
     mongoc_server_description_t *server = evd_mongo_select_primary(store, client, deadline_ms, &error);
-    if (server == NULL) return EVD_REFUSE(ret_error, "The store has no primary that answers: %s.", error.message);
-    bool alone = stands_alone(server);
+    if (server == NULL) return EVD_REFUSE(ret_error, "Cannot reach a MongoDB primary: %s.", error.message);
+    bool alone = has_type(server, "Standalone");
+    store->is_sharded = has_type(server, "Mongos") || has_type(server, "LoadBalancer");
     mongoc_server_description_destroy(server);
-    return !alone || EVD_REFUSE(ret_error, "The store's server stands alone, and only a replica set has transactions. "
-                                           "Start it with --replSet rs0 and run rs.initiate() once; one member is "
-                                           "enough to begin with.");
+    return !alone || EVD_REFUSE(ret_error, "MongoDB is running standalone, but transactions need a replica set. Start "
+                                           "it with --replSet rs0 and run rs.initiate() once; one member is enough.");
 }
 
 /* NULL: there is no primary, and ret_error says why. */
-static mongoc_client_t *connect_patiently(const struct evd_mongo *store, const mongoc_uri_t *uri, int64_t start_ms,
+static mongoc_client_t *connect_patiently(struct evd_mongo *store, const mongoc_uri_t *uri, int64_t start_ms,
                                           char *ret_error) {
     mongoc_client_t *client = patient_client_new(uri, ret_error);
     if (client != NULL && find_primary(store, client, start_ms, ret_error)) return client;
@@ -154,8 +177,8 @@ static bool finds_next_primary(const struct evd_mongo *store, mongoc_client_t *c
     size_t members = server == NULL ? 0 : members_of(server);
     mongoc_server_description_destroy(server);
     return members <= 1 || EVD_REFUSE(ret_error,
-                                      "The store's address says directConnection=true, but its replica set has %zu "
-                                      "members, and another one may become the primary. Leave that option out.",
+                                      "The MongoDB URI has directConnection=true, but the replica set has %zu members, "
+                                      "so the daemon could not follow a failover. Remove that option.",
                                       members);
 }
 
@@ -169,7 +192,7 @@ static bool start(struct evd_mongo *store, const struct evd_mongo_options *optio
     mongoc_client_destroy(client);
     if (!ready) return false;
     store->pool = mongoc_client_pool_new_with_error(uri, &error);
-    if (store->pool == NULL) return EVD_REFUSE(ret_error, "The store cannot be connected to: %s.", error.message);
+    if (store->pool == NULL) return EVD_REFUSE(ret_error, "Cannot connect to MongoDB: %s.", error.message);
     (void)mongoc_client_pool_set_error_api(store->pool, MONGOC_ERROR_API_VERSION_2);
     evd_mongo_monitor(store);
     return true;

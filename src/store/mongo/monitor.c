@@ -6,6 +6,16 @@
 /* The command that this thread is waiting for: its answer does not say which collection it was about. */
 static _Thread_local char asked_collection[EVD_STORE_INDEX_TEXT_BYTES];
 
+static _Thread_local unsigned confirmed_aborts;
+
+unsigned evd_mongo_confirmed_aborts(void) {
+    return confirmed_aborts;
+}
+
+static void count_if_abort(const char *command) {
+    if (strcmp(command, "abortTransaction") == 0) confirmed_aborts++;
+}
+
 static void on_started(const mongoc_apm_command_started_t *event) {
     bson_iter_t first;
     const bson_t *command = mongoc_apm_command_started_get_command(event);
@@ -21,11 +31,14 @@ static void answered(struct evd_mongo *store, const char *command, int64_t waite
 }
 
 static void on_succeeded(const mongoc_apm_command_succeeded_t *event) {
+    count_if_abort(mongoc_apm_command_succeeded_get_command_name(event));
     answered(mongoc_apm_command_succeeded_get_context(event), mongoc_apm_command_succeeded_get_command_name(event),
              mongoc_apm_command_succeeded_get_duration(event));
 }
 
 static void on_failed(const mongoc_apm_command_failed_t *event) {
+    if (evd_mongo_number_in(mongoc_apm_command_failed_get_reply(event), "code") == EVD_MONGO_NO_SUCH_TRANSACTION)
+        count_if_abort(mongoc_apm_command_failed_get_command_name(event));
     answered(mongoc_apm_command_failed_get_context(event), mongoc_apm_command_failed_get_command_name(event),
              mongoc_apm_command_failed_get_duration(event));
 }

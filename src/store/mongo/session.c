@@ -15,7 +15,7 @@ int64_t evd_mongo_patience_ms(const struct evd_mongo *store, int64_t deadline_ms
 static bool has_nobody_to_ask(bson_error_t *error) {
     if (error->message[0] != '\0') return false;
     bson_set_error(error, MONGOC_ERROR_SERVER_SELECTION, MONGOC_ERROR_SERVER_SELECTION_FAILURE,
-                   "no host in the address is a member of the replica set it names");
+                   "no host in the URI is a member of the replica set it names");
     return true;
 }
 
@@ -33,6 +33,7 @@ bool evd_mongo_await_primary(struct evd_mongo *store, mongoc_client_t *client, i
     if (atomic_load(&store->has_primary)) return true;
     mongoc_server_description_t *primary = evd_mongo_select_primary(store, client, deadline_ms, &error);
     bool found = primary != NULL;
+    if (!found) evd_mongo_complain(store, error.message);
     mongoc_server_description_destroy(primary);
     return found;
 }
@@ -46,13 +47,35 @@ static int64_t commit_ms(const struct evd_mongo *store, int64_t deadline_ms) {
     return patience_ms < least_ms ? least_ms : patience_ms;
 }
 
-static bool begin_snapshot(struct evd_mongo_txn *txn, const struct evd_mongo *store, int64_t deadline_ms) {
+/*
+ * A mongos takes its snapshot at the latest cluster time it has seen, which may precede a commit through another
+ * mongos. listDatabases contacts every shard and needs no privilege, so the cluster time in its reply is at or after
+ * every acknowledged commit. The causally consistent session then reads at that time or later, through any mongos.
+ */
+static bool advance_to_cluster_time(struct evd_mongo_txn *txn, struct evd_mongo *store, int64_t deadline_ms) {
+    bson_t *command = BCON_NEW("listDatabases", BCON_INT32(1), "nameOnly", BCON_BOOL(true), "maxTimeMS",
+                               BCON_INT64(evd_mongo_patience_ms(store, deadline_ms)));
+    bson_error_t error;
+    bson_iter_t time;
+    uint32_t seconds, increment;
+    bool done = mongoc_client_command_with_opts(txn->client, "admin", command, NULL, &txn->options, NULL, &error);
+    bson_destroy(command);
+    if (!done) evd_mongo_complain(store, error.message);
+    const bson_t *cluster_time = mongoc_client_session_get_cluster_time(txn->session);
+    if (!done || cluster_time == NULL || !bson_iter_init_find(&time, cluster_time, "clusterTime")) return false;
+    bson_iter_timestamp(&time, &seconds, &increment);
+    mongoc_client_session_advance_operation_time(txn->session, seconds, increment);
+    return true;
+}
+
+static bool begin_snapshot(struct evd_mongo_txn *txn, struct evd_mongo *store, int64_t deadline_ms) {
     bson_error_t error;
     mongoc_transaction_opt_t *options = mongoc_transaction_opts_new();
     mongoc_transaction_opts_set_max_commit_time_ms(options, commit_ms(store, deadline_ms));
     txn->session = mongoc_client_start_session(txn->client, store->session_options, &error);
-    bool has_begun = txn->session != NULL && mongoc_client_session_start_transaction(txn->session, options, &error) &&
-                     mongoc_client_session_append(txn->session, &txn->options, &error);
+    bool has_begun = txn->session != NULL && mongoc_client_session_append(txn->session, &txn->options, &error) &&
+                     (!store->is_sharded || advance_to_cluster_time(txn, store, deadline_ms)) &&
+                     mongoc_client_session_start_transaction(txn->session, options, &error);
     mongoc_transaction_opts_destroy(options);
     return has_begun;
 }
@@ -69,7 +92,8 @@ static bool begin_latest(struct evd_mongo_txn *txn) {
 static void let_go(struct evd_mongo_txn *txn, const struct evd_mongo *store) {
     mongoc_cursor_destroy(txn->cursor);
     mongoc_collection_destroy(txn->collection);
-    mongoc_client_session_destroy(txn->session); /* aborts what is open */
+    evd_mongo_abort(txn);
+    mongoc_client_session_destroy(txn->session);
     if (txn->client != NULL) mongoc_client_pool_push(store->pool, txn->client);
     bson_destroy(&txn->options);
     free(txn->wanted);

@@ -24,12 +24,10 @@ static const char *name_of(const struct evd_mongo *store, evd_collection in) {
 
 /* What to do about it, where that is known. */
 static const char *advice_for(const bson_error_t *error) {
-    if (error->code == UNAUTHORIZED)
-        return " The user the store's address names must be allowed to create collections and indexes: the role "
-               "readWrite on the database is enough.";
+    if (error->code == UNAUTHORIZED) return " Grant the MongoDB user the readWrite role on the database.";
     return error->code == TIME_IS_UP || error->code == NOT_CONFIRMED
-               ? " That was not done in time: every voting member of the replica set must be up for it. `evidencectl "
-                 "indexes build` waits until it is done."
+               ? " The build timed out. Check that every voting member of the replica set is up, then run `evidencectl "
+                 "indexes build`, which has no time limit."
                : "";
 }
 
@@ -43,8 +41,8 @@ static bool collection_make(const struct evd_mongo *store, mongoc_client_t *clie
     bool there = made != NULL || error.code == NAMESPACE_EXISTS;
     mongoc_collection_destroy(made);
     mongoc_database_destroy(database);
-    return there || EVD_REFUSE(ret_error, "The store has no collection `%s`, and it could not be made: %s.%s", name,
-                               error.message, advice_for(&error));
+    return there ||
+           EVD_REFUSE(ret_error, "Cannot create the collection `%s`: %s.%s", name, error.message, advice_for(&error));
 }
 
 static bool is_listed(char *const *names, const char *name) {
@@ -62,7 +60,7 @@ bool evd_mongo_make_collections(const struct evd_mongo *store, mongoc_client_t *
     char **names = mongoc_database_get_collection_names_with_opts(database, NULL, &error);
     mongoc_database_destroy(database);
     *ret_made = 0;
-    if (names == NULL) return EVD_REFUSE(ret_error, "The store's collections cannot be listed: %s.", error.message);
+    if (names == NULL) return EVD_REFUSE(ret_error, "Cannot list the MongoDB collections: %s.", error.message);
     for (size_t in = 0; made && in < store->base.catalogue->collection_count; in++) {
         const char *name = name_of(store, (evd_collection)in);
         if (name == NULL || evd_mongo_has_indexes(store, (evd_collection)in) || is_listed(names, name)) continue;
@@ -136,7 +134,7 @@ bool evd_mongo_make_indexes(const struct evd_mongo *store, mongoc_client_t *clie
 
 bool evd_mongo_refuse_indexes(const struct evd_mongo *store, evd_collection in, const bson_error_t *error,
                               char ret_error[EVD_MONGO_ERROR_BYTES]) {
-    return EVD_REFUSE(ret_error, "The indexes of the collection `%s` could not be made: %s.%s", name_of(store, in),
+    return EVD_REFUSE(ret_error, "Cannot create the indexes of the collection `%s`: %s.%s", name_of(store, in),
                       error->message, advice_for(error));
 }
 
@@ -156,8 +154,8 @@ static bool indexes_list(const struct evd_mongo *store, mongoc_client_t *client,
     bool listed = !mongoc_cursor_error(cursor, &error);
     mongoc_cursor_destroy(cursor);
     mongoc_collection_destroy(collection);
-    return listed || EVD_REFUSE(ret_error, "The indexes of the collection `%s` cannot be listed: %s.",
-                                name_of(store, in), error.message);
+    return listed || EVD_REFUSE(ret_error, "Cannot list the indexes of the collection `%s`: %s.", name_of(store, in),
+                                error.message);
 }
 
 bool evd_mongo_list_missing(const struct evd_mongo *store, mongoc_client_t *client, evd_collection in,
@@ -206,12 +204,12 @@ struct setup {
 };
 
 static bool indexes_set_up(struct setup *setup, evd_collection in) {
-    size_t before = strlen(setup->owed);
+    char missing[EVD_MONGO_NAMES_BYTES] = "";
     bson_error_t error;
-    if (!evd_mongo_list_missing(setup->store, setup->client, in, setup->owed, setup->ret_error)) return false;
-    bool misses = setup->owed[before] != '\0';
-    if (misses && holds_many(setup->store, setup->client, in)) return true;
-    setup->owed[before] = '\0';
+    if (!evd_mongo_list_missing(setup->store, setup->client, in, missing, setup->ret_error)) return false;
+    bool misses = missing[0] != '\0';
+    if (misses && holds_many(setup->store, setup->client, in))
+        return evd_mongo_list_missing(setup->store, setup->client, in, setup->owed, setup->ret_error);
     setup->made += misses; /* else they are there, or are being built, which is waited for */
     return evd_mongo_make_indexes(setup->store, setup->client, in, setup->store->message_ms, &error) ||
            evd_mongo_refuse_indexes(setup->store, in, &error, setup->ret_error);
@@ -223,10 +221,11 @@ static bool set_up(struct setup *setup) {
     for (size_t in = 0; done && in < count; in++)
         if (evd_mongo_has_indexes(setup->store, (evd_collection)in)) done = indexes_set_up(setup, (evd_collection)in);
     if (!done || setup->owed[0] == '\0') return done;
-    return EVD_REFUSE(setup->ret_error,
-                      "The store lacks indexes over many records. Build them with `evidencectl indexes build`, or "
-                      "`evidenced --build-indexes` and this configuration, while other daemons serve: %s.",
-                      setup->owed);
+    return EVD_REFUSE(
+        setup->ret_error,
+        "Indexes are missing on collections too large to index at start-up. Run `evidencectl indexes build` or "
+        "`evidenced --build-indexes` with this configuration; other daemons can keep running. Missing: %s.",
+        setup->owed);
 }
 
 bool evd_mongo_set_up(const struct evd_mongo *store, mongoc_client_t *client, char ret_error[EVD_MONGO_ERROR_BYTES]) {

@@ -1,0 +1,54 @@
+# Tests on a real MongoDB. tests/support/with-mongodb finds or installs the server.
+
+ON_MONGODB = env EVIDENCED_TEST_SKIP_TOTALS=$(BUILD)/totals/$@@$(PROFILE) tests/support/with-mongodb $(abspath $(O))
+MONGODB   := $(O)/tests/support/mongodb
+
+# Each of these starts its own server, because it makes the server fail.
+MONGODB_FAILURE_TESTS := $(patsubst %.c,$(O)/%,$(sort $(wildcard tests/mongodb/test_*.c)))
+MONGODB_FAILURE_OBJS  := $(addprefix $(O)/tests/mongodb/,proxy.o saves.o server.o)
+# These hold on every store.
+MONGODB_STORE_TESTS := $(addprefix $(O)/tests/store/test_,indexes isolation port threads writes)
+MONGODB_SUITES      := $(filter $(O)/tests/command/% $(O)/tests/unit/runtime/%,$(TESTS)) \
+                       $(addprefix $(O)/tests/http/test_,daemon ctl imports)
+# The tests mostly wait for the driver and for elections.
+MONGODB_JOBS ?= 6
+
+CHECK_STAGES      += check-mongodb-store@test
+CHECK_FULL_STAGES += check-mongodb@test check-mongodb-cluster@test check-mongodb-store@asan check-mongodb-bench@test
+
+.PHONY: mongodb-tool check-mongodb-store check-mongodb check-mongodb-cluster check-mongodb-bench
+
+mongodb-tool: $(MONGODB)
+
+$(MONGODB): $(MONGODB).o $(O)/tests/support/mongo_client.o $(O)/tests/support/mongo_address.o
+	@echo '  LD $(PROFILE) $(@F)'
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ -Wl,--as-needed $(ALL_LIBS)
+
+$(MONGODB_FAILURE_TESTS): %: %.o $(MONGODB_FAILURE_OBJS) $(SUPPORT_OBJS) $(LIB)
+	@echo '  LD $(PROFILE) $(@F)'
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
+
+-include $(MONGODB).d $(MONGODB_FAILURE_TESTS:=.d) $(MONGODB_FAILURE_OBJS:.o=.d)
+
+RUN_NODE_ON_MONGODB = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) tests/http/run -t $(BUILD)/totals/$@-client@$(PROFILE)
+
+## make check-mongodb-store     store conformance and failure tests on MongoDB (PROFILE=test)
+check-mongodb-store: $(MONGODB_FAILURE_TESTS) $(MONGODB_STORE_TESTS) $(PROGRAMS) $(MONGODB)
+	@$(ON_MONGODB) env $(RUN) -j $(MONGODB_JOBS) $(MONGODB_FAILURE_TESTS) $(MONGODB_STORE_TESTS)
+
+## make check-mongodb   the command, HTTP and client suites on MongoDB; MONGODB_URI selects your server (PROFILE=test)
+check-mongodb: $(MONGODB_SUITES) $(PROGRAMS) $(MONGODB) $(CLIENT)/compiled $(FRONTEND)/tests/compiled
+	@$(ON_MONGODB) env $(RUN) -j $(MONGODB_JOBS) $(MONGODB_SUITES)
+	@$(RUN_NODE_ON_MONGODB) $(CLIENT) $(FRONTEND_TESTS)
+
+## make check-mongodb-cluster   failover on a three-member replica set, and two mongos routers (PROFILE=test)
+check-mongodb-cluster: $(PROGRAMS) $(MONGODB) $(CLIENT)/compiled
+	@$(RUN_NODE_ON_MONGODB) $(CLIENT)/cluster
+
+$(CLIENT)/compiled: $(wildcard tests/http/cluster/*.ts)
+
+# Checks that the benchmark completes with many clients, not how fast it is.
+check-mongodb-bench: $(BENCH) $(PROGRAMS) $(MONGODB)
+	@mkdir -p $(BUILD)/$@
+	@$(ON_MONGODB) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/$@ --out $(BUILD)/$@/results.json \
+	    --seconds 1 --rounds 1 --only save-many
