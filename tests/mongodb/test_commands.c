@@ -130,11 +130,9 @@ struct told {
     char indexes[200], phase[80];
 };
 
-/* Pauses the collection scan, so that there is progress to report. */
+/* Pauses after the collection scan, so that there is progress to report. */
 static void pause_index_build(const char *mode) {
-    server_run("{'configureFailPoint': 'hangIndexBuildDuringCollectionScanPhaseAfterInsertion', 'mode': '%s', "
-               "'data': {'fieldsToMatch': {'_id': 500}}}",
-               mode);
+    server_run("{'configureFailPoint': 'hangAfterStartingIndexBuild', 'mode': '%s'}", mode);
 }
 
 static void note_building(void *self, const struct evd_mongo_building *building) {

@@ -48,11 +48,11 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async suite 
 
   await suite.test(`an import of ${file.name} is exact through a step-down`, async () => {
     const request = { key: newKey(), text: file.text, headers: { 'Content-Type': 'text/csv' } };
-    await retry(() => review.admin.ask('POST', `${review.path}/imports`, request));
+    await retry(() => review.admin.ask('POST', `${review.path}/imports?skipRefused=true`, request));
     await stepDown();
     for (const daemon of [...daemons].reverse()) {
       review.admin.moveTo(daemon);
-      const { json, text } = await retry(() => review.admin.finish(`${review.path}/imports`, request));
+      const { json, text } = await retry(() => review.admin.finish(`${review.path}/imports?skipRefused=true`, request));
       assert.deepEqual([json.status, json.counts.added, json.counts.matched, json.counts.refused], ['succeeded', file.added, file.matched, file.refused], text);
     }
   });
