@@ -15,7 +15,7 @@ STORE         ?= embedded
 bench-on-mongodb = $(ON_MONGODB)
 
 ## make bench           measure against the floors; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
-bench: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongod mongodb-tool)
+bench: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@mkdir -p $(BUILD)/bench
 	@$(bench-on-$(STORE)) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/bench --out $(BUILD)/bench/results.json \
 	    --seconds $(BENCH_SECONDS) --rounds $(BENCH_ROUNDS) --only '$(BENCH_ONLY)'

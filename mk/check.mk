@@ -12,7 +12,7 @@ UNIT_TESTS  = $(if $(filter asan,$(PROFILE)),$(filter-out $(CALM_TESTS),$(TESTS)
 
 # What runs under the thread sanitizer: the folders whose programs start threads, or rest on code that does.
 TSAN_TESTS = $(filter $(THREADED:%.c=$(O)/%) \
-                      $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/mongod/% unit/runtime/%),$(TESTS))
+                      $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/runtime/%),$(TESTS))
 
 CHECK_FAST_STAGES += arch-check check-unit
 CHECK_STAGES      += check-programs format-check tools-check headers-check pure-check

@@ -26,6 +26,7 @@
     X(OPERATIONS_STUCK, "evidenced_operations_stuck", "Of them, those that only a start or an operator moves again.")  \
     X(INSTANCES, "evidenced_instances", "Instances that write to this one's store, itself included.")                  \
     X(MAY_WRITE, "evidenced_may_write", "Do the other instances let this one write?")                                  \
+    X(CLOCK_SKEW, "evidenced_clock_skew_seconds", "This host's clock minus MongoDB's; 0 on the embedded store.")       \
     X(STORE_OPEN, "evidenced_store_open", "Does the store take commits?")                                              \
     X(STORE_FREE, "evidenced_store_free_bytes", "Bytes free on the store's disk.")                                     \
     X(MEMORY, "process_resident_memory_bytes", "Resident memory.")                                                     \
@@ -117,6 +118,7 @@ static double read_store(struct evd_store *store, enum source source) {
     if (source == SOURCE_COMMITS) return (double)now.commits;
     if (source == SOURCE_CONFLICTS) return (double)now.conflicts;
     if (source == SOURCE_MESSAGES) return (double)now.messages;
+    if (source == SOURCE_CLOCK_SKEW) return (double)now.clock_skew_ms / 1e3;
     if (source == SOURCE_WAITED) return (double)now.waited_us / 1e6;
     return (double)(source == SOURCE_UNKNOWN ? now.unknown : now.recoveries);
 }
@@ -165,6 +167,7 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_UNKNOWN:
     case SOURCE_RECOVERIES:
     case SOURCE_MESSAGES:
+    case SOURCE_CLOCK_SKEW:
     case SOURCE_WAITED: return read_store(atomic_load(&figures->store), source);
     case SOURCE_OPERATIONS:
     case SOURCE_OPERATIONS_STALLED:

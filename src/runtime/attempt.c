@@ -29,6 +29,11 @@ static struct evd_outcome outcome_of_store(enum evd_store_status status) {
     case EVD_STORE_UNKNOWN: return evd_outcome_of(EVD_CANARY(UNKNOWN_TAKEN_FOR_DONE) ? EVD_OK : EVD_OUTCOME_UNKNOWN);
     case EVD_STORE_UNAVAILABLE: return evd_outcome_of(EVD_STORE_IS_UNAVAILABLE);
     case EVD_STORE_FULL: return evd_outcome_of(EVD_STORE_IS_FULL);
+    case EVD_STORE_TOO_LARGE:
+        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
+                                    .detail =
+                                        EVD_TEXT("This request is too large for the database's cache. Nothing was "
+                                                 "changed. Split it, or ask the operator to enlarge the cache.")};
     case EVD_STORE_CORRUPT: return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     }
     return evd_outcome_of(EVD_STORE_IS_CORRUPT);

@@ -197,6 +197,7 @@ const char *evd_store_status_name(enum evd_store_status status) {
     case EVD_STORE_UNAVAILABLE: return "unavailable";
     case EVD_STORE_FULL: return "full";
     case EVD_STORE_CORRUPT: return "corrupt";
+    case EVD_STORE_TOO_LARGE: return "too-large";
     }
     abort();
 }

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { leaseDatabase } from './mongodb.js';
 
 const issuer = 'https://issuer.test';
 const audience = 'evidenced-test';
@@ -18,12 +19,7 @@ type LogLine = { event: string } & Record<string, unknown>;
 
 const generous = { 'subject-rate': '1000000', 'subject-burst': '1000000', 'subject-in-flight': '10000' };
 
-/** With EVIDENCED_TEST_STORE=mongodb a database of its own at MONGODB_URI; tests/support/with-mongodb drops them. */
-function freshStore(): string {
-  if (process.env['EVIDENCED_TEST_STORE'] !== 'mongodb') return 'embedded';
-  const [, server, options] = /^(mongodb[^/]*:\/\/[^/?]*)[^?]*(\?.*)?$/.exec(process.env['MONGODB_URI']!)!;
-  return `${server}/evidenced_test_${randomUUID()}${options ?? ''}`;
-}
+const freshStore = () => process.env['EVIDENCED_TEST_STORE'] === 'mongodb' ? leaseDatabase() : 'embedded';
 
 type Waiting = { event: string; found: (line: LogLine) => void; ended: (why: Error) => void };
 
@@ -89,7 +85,7 @@ export class Daemon {
     this.#options = {
       listen: '127.0.0.1:0', 'admin-listen': '127.0.0.1:0', data: join(this.#directory, 'data'), 'free-mib': '64',
       'drain-seconds': '0', 'token-jwks': join(this.#directory, 'jwks.json'), 'token-issuer': issuer,
-      'token-audience': audience, store: freshStore(), ...generous, ...options,
+      'token-audience': audience, store: options['store'] ?? freshStore(), ...generous, ...options,
     };
     this.#evidencectl('key', 'new', '--key', join(this.#directory, 'key.json'), '--jwks', join(this.#directory, 'jwks.json'));
   }
@@ -103,8 +99,8 @@ export class Daemon {
   }
 
   /** Another one on the same records, which takes the same tokens. Only a MongoDB has room for two. */
-  beside(): Promise<Daemon> {
-    return Daemon.start({ ...this.#options, data: join(mkdtempSync(join(this.#directory, 'beside-')), 'data') });
+  beside(options: Record<string, string> = {}): Promise<Daemon> {
+    return Daemon.start({ ...this.#options, ...options, data: join(mkdtempSync(join(this.#directory, 'beside-')), 'data') });
   }
 
   /** Run again on the same data, on other ports. */

@@ -8,7 +8,7 @@ import type { Review } from './review.js';
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
 /** A database that no other test has used, so it has none of this build's indexes. */
-export const newDatabase = () => `evidenced_test_${randomUUID()}`;
+export const newDatabase = () => `${process.env['EVIDENCED_TEST_MONGODB_PREFIX'] ?? ''}${randomUUID()}`;
 
 /** A daemon of the previous release on an empty store. It is removed when the test ends. */
 export async function startReleased(context: TestContext, database = newDatabase()): Promise<Daemon> {
