@@ -67,12 +67,20 @@ check-planted-race: $(PLANTED_RACE)
 # Sources the formatter owns. The tables (*.def) are aligned by hand.
 FORMATTED = $(sort $(wildcard $(foreach d,src src/* src/*/* include/evidenced/* tests/* tests/*/*,$(d)/*.c $(d)/*.h)))
 
+# Other versions lay out braced macros differently.
+CLANG_FORMAT    ?= $(or $(shell command -v clang-format-14),clang-format)
+OTHER_FORMATTER  = $(CLANG_FORMAT) --version | grep version | grep -qv 'version 14\.'
+
 ## make format          format the sources in place
 format:
-	@printf '%s\n' $(FORMATTED) | xargs -P $(JOBS) -n 16 clang-format -i
+	@! $(OTHER_FORMATTER) || { echo 'make format needs clang-format 14; set CLANG_FORMAT' >&2; exit 1; }
+	@printf '%s\n' $(FORMATTED) | xargs -P $(JOBS) -n 16 $(CLANG_FORMAT) -i
 
 format-check:
-	@printf '%s\n' $(FORMATTED) | xargs -P $(JOBS) -n 16 clang-format --dry-run -Werror
+	@if $(OTHER_FORMATTER); then \
+	    echo 'skipped: format-check needs clang-format 14'; \
+	    mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE); \
+	else printf '%s\n' $(FORMATTED) | xargs -P $(JOBS) -n 16 $(CLANG_FORMAT) --dry-run -Werror; fi
 
 ## make arch-check      do all includes go down the rows of the architecture?
 arch-check:

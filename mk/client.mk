@@ -27,6 +27,12 @@ $(CLIENT)/compiled: $(CLIENT)/tsconfig.json $(CLIENT)/api.d.ts tests/http/tsconf
 	@$(NODE_MODULES)/.bin/tsc $(TSC_FLAGS) -p $(CLIENT)/tsconfig.json
 	@touch $@
 
+$(BUILD)/tools/nginx:
+	@tools/fetch-debian-program nginx /usr/sbin/nginx $(@D)
+
+check-client check-frontend check-mongodb: $(BUILD)/tools/nginx
+check-client check-frontend check-mongodb: export PATH := $(PATH):$(abspath $(BUILD))/tools
+
 ## make check-client    the API by a generated client, and the front end's client, against the real daemon (PROFILE=test)
 check-client: $(CLIENT)/compiled $(PROGRAMS)
 	@NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(CLIENT) $(FRONTEND_TESTS)

@@ -15,10 +15,10 @@ $(DEPLOY_MODULES)/.package-lock.json: tests/deploy/package.json tests/deploy/pac
 	@cd tests/deploy && { $(NPM_CI) || $(NPM_CI); }
 	@touch $@
 
-$(DEPLOY_TOOLS)/made: tests/deploy/fetch-kubernetes-tools tests/deploy/fetch-promtool
+$(DEPLOY_TOOLS)/made: tests/deploy/fetch-kubernetes-tools tools/fetch-debian-program
 	@mkdir -p $(@D)
 	@tests/deploy/fetch-kubernetes-tools $(abspath $(@D))
-	@tests/deploy/fetch-promtool $(@D)
+	@tools/fetch-debian-program prometheus /usr/bin/promtool $(@D)
 	@touch $@
 
 $(DEPLOY)/tsconfig.json: mk/deploy.mk

@@ -18,7 +18,7 @@ int evd_test_run(const char *suite, const TTest *const *tests, size_t count);
 #define EVD_TEST_MAIN(suite, ...)                                                                                      \
     int main(void) {                                                                                                   \
         const TTest *const tests[] = {__VA_ARGS__};                                                                    \
-        return evd_test_run(suite, tests, sizeof tests / sizeof *tests);                                               \
+        return evd_test_run(suite, tests, sizeof tests / sizeof(const TTest *));                                       \
     }
 
 /** A fresh empty directory, removed with its content when the program ends. The text lives as long. */

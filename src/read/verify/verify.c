@@ -5,9 +5,9 @@
 #include <inttypes.h>
 
 static const struct evd_verify_part *const parts[] = {
-    &evd_verify_indexes,    &evd_verify_forms,      &evd_verify_stages,         &evd_verify_studies,
-    &evd_verify_identities, &evd_verify_sessions,   &evd_verify_drafts,         &evd_verify_versions,
-    &evd_verify_exposures,  &evd_verify_operations, &evd_verify_open_operations};
+    &evd_verify_forms,      &evd_verify_stages,         &evd_verify_studies,  &evd_verify_identities,
+    &evd_verify_sessions,   &evd_verify_drafts,         &evd_verify_versions, &evd_verify_exposures,
+    &evd_verify_operations, &evd_verify_open_operations};
 
 enum { PARTS = sizeof parts / sizeof *parts };
 
@@ -103,7 +103,7 @@ bool evd_verify_there(struct evd_call *call, enum evd_integrity_check check, evd
 static void read_part(struct evd_call *call) {
     struct evd_verification *verification = call->stream.carried;
     if (verification == NULL) verification = call->stream.carried = EVD_NEW(call->arena, struct evd_verification);
-    parts[verification->part]->read(call, verification);
+    if (!evd_verify_indexes_read(call, verification)) parts[verification->part]->read(call, verification);
 }
 
 static void judge_part(struct evd_call *call) {
@@ -111,8 +111,12 @@ static void judge_part(struct evd_call *call) {
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call), 4 * EVD_KIB);
     verification->out = &out;
-    parts[verification->part]->judge(call, verification);
-    call->stream.more = verification->part < PARTS;
+    if (verification->audit.complete) {
+        parts[verification->part]->judge(call, verification);
+        call->stream.more = verification->part < PARTS;
+    } else {
+        call->stream.more = evd_verify_indexes_report(call, verification);
+    }
     if (!call->stream.more) add_line(verification, &(struct evd_verification_line){.summary = &verification->sum});
     verification->out = NULL;
     call->receipt = evd_buffer_text(&out);

@@ -25,7 +25,6 @@ struct evd_verification {
     size_t part;
     struct evd_verify_place place;
     struct evd_index_audit audit;
-    bool indexes_differ;
     struct evd_verification_summary sum;
     int64_t form_seq; /* versions of the form that comes next that were looked at */
     evd_uuid last_study;
@@ -42,7 +41,11 @@ extern const struct evd_verify_part evd_verify_forms, evd_verify_stages, evd_ver
     evd_verify_sessions, evd_verify_drafts, evd_verify_versions, evd_verify_exposures, evd_verify_operations,
     evd_verify_open_operations;
 
-extern const struct evd_verify_part evd_verify_indexes;
+/** Reads the next page of the index comparison. False once all indexes are known to match: the parts may run. */
+bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *verification);
+
+/** Reports that page. False after the last one, which ends the verification: the parts cannot use a damaged index. */
+bool evd_verify_indexes_report(struct evd_call *call, struct evd_verification *verification);
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

@@ -1,16 +1,20 @@
 /*
- * Compares the indexes with the records. This part runs first, because the other parts find records through indexes.
+ * Compares the indexes with the records. This comes before the parts, because they find records through indexes.
  */
 #include "read/verify/verify.h"
 
-static void read_page(struct evd_call *call, struct evd_verification *verification) {
+bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *verification) {
+    if (verification->audit.complete) return false;
     /* A copy, so that a retried attempt starts at the same position. */
-    call->state = evd_arena_copy(evd_call_arena(call), &verification->audit, sizeof verification->audit);
+    struct evd_index_audit *audit = evd_arena_copy(evd_call_arena(call), &verification->audit, sizeof *audit);
+    call->state = audit;
     evd_reader_fetch(call);
-    evd_reader_audit_indexes(call, call->state);
+    evd_reader_audit_indexes(call, audit);
+    verification->audit.complete = audit->complete && audit->mismatch_count == 0 && verification->sum.findings == 0;
+    return !verification->audit.complete;
 }
 
-static void report_page(struct evd_call *call, struct evd_verification *verification) {
+bool evd_verify_indexes_report(struct evd_call *call, struct evd_verification *verification) {
     const struct evd_index_audit *audit = call->state;
     for (size_t i = 0; i < audit->mismatch_count; i++) {
         const struct evd_index_mismatch *mismatch = &audit->mismatches[i];
@@ -18,11 +22,7 @@ static void report_page(struct evd_call *call, struct evd_verification *verifica
             evd_text_print(evd_call_arena(call), "matching entries in index %s", mismatch->index->name);
         evd_verify_note(call, EVD_CHECK_INDEX, mismatch->index->on, mismatch->id, expected,
                         evd_text_from(mismatch->missing ? "a missing entry" : "a stale entry"));
-        verification->indexes_differ = true;
     }
     verification->audit = *audit;
-    /* The other parts would skip records or fail on a stale entry, so a damaged index ends the verification. */
-    if (audit->complete) verification->part = verification->indexes_differ ? SIZE_MAX : verification->part + 1;
+    return !audit->complete;
 }
-
-const struct evd_verify_part evd_verify_indexes = {read_page, report_page};
