@@ -167,6 +167,20 @@ static void note_not_applicable(const struct judging *judging, uint32_t at, cons
          nothing, above);
 }
 
+/* Only white space, including the no-break, zero-width and ideographic spaces that come with pasted text. */
+static bool is_blank(const struct evd_answer_value *value) {
+    static const struct evd_text spaces[] = {EVD_TEXT_INIT("\u00A0"), EVD_TEXT_INIT("\u200B"), EVD_TEXT_INIT("\u3000")};
+    if (value->kind != EVD_ANSWER_TEXT) return false;
+    struct evd_text rest = evd_text_trim(value->text);
+    for (size_t i = 0; i < sizeof spaces / sizeof *spaces;) {
+        size_t width = spaces[i].size_bytes;
+        if (!evd_text_starts_with(rest, spaces[i++])) continue;
+        rest = evd_text_trim((struct evd_text){rest.bytes + width, rest.size_bytes - width});
+        i = 0;
+    }
+    return rest.size_bytes == 0;
+}
+
 static void check_answer(const struct judging *judging, uint32_t at, const struct evd_answer *answer) {
     struct evd_answer_subject subject = {judging->definition, answer, at, judging->errors};
     size_t found_before = judging->errors->total;
@@ -174,6 +188,8 @@ static void check_answer(const struct judging *judging, uint32_t at, const struc
     bool may_be_saved = judging->errors->total == found_before;
     if (!judging->askings[at].asked)
         note_not_applicable(judging, at, answer);
+    else if (may_be_saved && question_of(judging, at)->required && is_blank(answer->value))
+        note(judging, answer, "/value", EVD_ERROR_REQUIRED, "required", EVD_TEXT("text"), answer->value->text);
     else if (may_be_saved)
         check_range(judging, at, answer);
 }

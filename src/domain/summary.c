@@ -6,7 +6,8 @@
 
 static struct evd_summary_member member_of(const struct evd_form *form, const struct evd_form_session *session) {
     enum evd_session_state state = (enum evd_session_state)session->state.value;
-    enum evd_standing standing = evd_standing_of(state, session->pinned_form_version, form->published_seq, NULL, 0);
+    enum evd_standing standing = evd_standing_of(state, session->pinned_form_version, form->published_seq,
+                                                 form->policies.items, form->policies.count);
     return (struct evd_summary_member){.reviewer = session->author,
                                        .state = session->state,
                                        .standing = evd_name_of(standing),
@@ -37,9 +38,10 @@ struct evd_form_summary *evd_summary_of_form(const struct evd_form *form,
     entry->evaluated_under = EVD_NEW(arena, struct evd_definition_vector);
     entry->evaluated_under->form_seq = form->published_seq;
     entry->evaluated_under->binding_seq = form->binding_seq;
+    entry->evaluated_under->policy_generation = form->policy_generation;
     entry->members.items = EVD_NEW_ARRAY(arena, struct evd_summary_member, count);
     for (size_t i = 0; i < count; i++) {
-        if (sessions[i]->version_seq == 0) continue;
+        if (sessions[i] == NULL || sessions[i]->version_seq == 0) continue;
         struct evd_summary_member member = member_of(form, sessions[i]);
         count_member(entry, &member);
         entry->members.items[entry->members.count++] = member;
@@ -84,4 +86,20 @@ const struct evd_form_summary *evd_summary_find(const struct evd_canonical_summa
     for (size_t i = 0; summary != NULL && i < summary->forms.count; i++)
         if (evd_uuid_equal(summary->forms.items[i].form, form)) return &summary->forms.items[i];
     return NULL;
+}
+
+bool evd_summary_is_current(const struct evd_form_summary *entry, const struct evd_form *form) {
+    const struct evd_definition_vector *vector = entry == NULL ? NULL : entry->evaluated_under;
+    return vector != NULL && vector->form_seq == form->published_seq && vector->binding_seq == form->binding_seq &&
+           vector->policy_generation == form->policy_generation;
+}
+
+const struct evd_canonical_summary *evd_summary_of(const struct evd_study *study) {
+    static const struct evd_canonical_summary none;
+    return study->summary == NULL ? &none : study->summary;
+}
+
+struct evd_canonical_summary *evd_summary_change(struct evd_study *study, struct evd_arena *arena) {
+    study->summary = evd_arena_copy(arena, evd_summary_of(study), sizeof *study->summary);
+    return study->summary;
 }

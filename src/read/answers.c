@@ -79,6 +79,7 @@ struct evd_answer_view *evd_answers_show(struct evd_call *call, const struct evd
                                             .value = revision->value,
                                             .notes = revision->notes,
                                             .revision = revision->base.id};
+        views[i].copied_from = revision->copied_from;
         views[i].path.items = revision->path.items;
         views[i].path.count = revision->path.count;
         if (answers->heads == NULL || !has_moved(answers, i)) continue;

@@ -9,7 +9,7 @@ const succeeded = new Set(seen.filter(line => / 20[02]$/.test(line)).map(line =>
 
 const elsewhere = new Set([
   'RetryableConflict', 'OutcomeUnknown', 'StoreUnavailable', 'StoreFull', 'StoreCorrupt', 'ClockDrift', 'OutOfMemory', // faults
-  'Locked', 'Fenced', 'StageCompleted', 'FormVersionNotRenderable', // no operation of this version brings them about
+  'Locked', 'PublicationInProgress', 'Fenced', 'StageCompleted', 'FormVersionNotRenderable', // no operation of this version brings them about
 ]);
 const operationsElsewhere = new Set(['upgrade']); // needs a second publication, which is not there yet
 const described = new Set(operations.flatMap(({ operation }) => operation['x-outcomes'] ?? []));

@@ -25,4 +25,13 @@ struct evd_canonical_summary *evd_summary_with(const struct evd_canonical_summar
 /** The form's entry, or NULL when nobody has worked on it. */
 const struct evd_form_summary *evd_summary_find(const struct evd_canonical_summary *summary, evd_uuid form);
 
+/** Was the entry evaluated under the form's current version, policies and capacity? */
+bool evd_summary_is_current(const struct evd_form_summary *entry, const struct evd_form *form);
+
+/** The study's summary; an empty one when it has none. */
+const struct evd_canonical_summary *evd_summary_of(const struct evd_study *study);
+
+/** Give a mutable study its own shallow copy of the summary, and return that. */
+struct evd_canonical_summary *evd_summary_change(struct evd_study *study, struct evd_arena *arena);
+
 #endif

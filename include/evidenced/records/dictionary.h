@@ -9,6 +9,7 @@
 #include "evidenced/records/names.h"
 
 enum {
+    EVD_IN_NOTHING, /* for an EVD_REFS of plain ids */
 #define EVD_COLLECTION(type, COLLECTION, number, name) EVD_IN_##COLLECTION = (number),
 #include "records/catalogue.def"
 #undef EVD_COLLECTION

@@ -16,7 +16,7 @@
  *   EVD_NEST   (T, of, name, "key", need)             struct evd_<of> *, NULL when absent
  *   EVD_LIST   (T, of, name, "key", max, need)        { struct evd_<of> *items; size_t count; }
  *   EVD_STRINGS(T, name, "key", max, max_bytes, need) { struct evd_text *items; size_t count; }
- *   EVD_REFS   (T, COLLECTION, name, "key", max, need) { evd_uuid *items; size_t count; }
+ *   EVD_REFS   (T, COLLECTION, name, "key", max, need) struct evd_uuids
  *   EVD_VALUE  (T, name, "key", need)                 struct evd_answer_value
  *   EVD_MEMBERS(T, name)                              struct evd_text of rendered JSON members, output only
  *   EVD_END    (T)
@@ -121,6 +121,11 @@ enum { EVD_ANSWER_TEXT_BYTES = 4 * EVD_LIMIT_TEXT_BYTES, EVD_ANSWER_TEXTS_MOST =
 
 struct evd_texts {
     struct evd_text *items;
+    size_t count;
+};
+
+struct evd_uuids {
+    evd_uuid *items;
     size_t count;
 };
 

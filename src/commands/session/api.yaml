@@ -1,4 +1,16 @@
+members:
+  copiedFrom: The revision that DuplicateUnit copied this one from.
+
 operations:
+  DuplicateUnit:
+    tag: Sessions
+    summary: Duplicate a unit instance
+    description: |
+      Saves a new version with a copy of the instance and every saved answer below it. Nested instances get new ids, and
+      references between them follow. Each new answer shows its source as `copiedFrom`. Save the draft first: unsaved
+      answers become a conflict copy.
+    request: {stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, baseVersion: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1, draft: null, source: {question: arm, path: [{question: arm, element: 1b4e28ba-2fa1-41d2-883f-0016d3cca427}]}, instanceId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a, name: Aspirin 300 mg}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", sessionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, versionSeq: 2, state: savedIncomplete, formVersion: 1, studyVersion: 3, draftEtag: 2, answerCount: 2, answers: [{question: arm, path: [{question: arm, element: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}], revision: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f}]}
   Save:
     tag: Sessions
     summary: Save one's answers
@@ -258,6 +270,12 @@ operations:
       next: null
 
 types:
+  duplicate_unit_request:
+    description: "A saved unit instance to copy."
+    members:
+      source: "The question and path of the instance."
+      instanceId: "A new random id for the copy."
+      name: "The copy's name."
   answer_change:
     description: One changed answer.
   answer_change_view:

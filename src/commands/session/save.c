@@ -10,6 +10,7 @@
 #include "evidenced/records/keys.h"
 
 struct save {
+    struct evd_save_options options;
     struct evd_session_reads read;
     struct evd_changed_answer *changed;
     size_t changed_count;
@@ -25,13 +26,21 @@ struct save {
     struct evd_errors errors;
 };
 
+static const struct evd_save_options *options_of(const struct evd_call *call) {
+    return &((const struct save *)call->state)->options;
+}
+
+void *evd_save_extra(const struct evd_call *call) {
+    return options_of(call)->extra;
+}
+
 static bool is_complete(const struct evd_call *call) {
-    return call->command == &evd_command_complete;
+    return options_of(call)->completes;
 }
 
 /* What it changes, in the shape a draft has. */
 static const struct evd_draft_content *content_of(struct evd_call *call) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     struct evd_draft_content *content = EVD_NEW(evd_call_arena(call), struct evd_draft_content);
     content->answers.items = request->answers.items;
     content->answers.count = request->answers.count;
@@ -41,18 +50,20 @@ static const struct evd_draft_content *content_of(struct evd_call *call) {
 }
 
 static struct evd_session_bases bases_of(struct evd_call *call) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     return (struct evd_session_bases){.stage = request->stage,
                                       .base_version = request->base_version,
                                       .draft = request->draft,
                                       .form_version = request->form_version,
-                                      .content = content_of(call)};
+                                      .content = content_of(call),
+                                      .state = is_complete(call) ? EVD_SESSION_COMPLETED : EVD_SESSION_SAVED_INCOMPLETE,
+                                      .decides = options_of(call)->decides};
 }
 
 /* Read. */
 
 static void want_answers(struct evd_call *call) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     struct save *state = call->state;
     state->changed_count = request->answers.count;
     state->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_changed_answer, state->changed_count);
@@ -80,7 +91,7 @@ static bool makes_or_refers(const struct evd_definition *definition, const struc
 
 /* Does it change which elements there are, or what points at them? Then answers it does not name have a say. */
 static bool touches_elements(const struct evd_call *call, const struct save *state) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     for (size_t i = 0; i < request->withdrawn.count; i++) {
         const struct evd_answer_place *place = &request->withdrawn.items[i];
         if (evd_answer_is_element(place->question, place->path.items, place->path.count)) return true;
@@ -128,7 +139,7 @@ static void take_base_answers(struct evd_call *call, struct save *state) {
 
 /* What stands below an element that is withdrawn goes with it. */
 static void read_taken_back(struct evd_call *call, struct save *state) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     struct evd_pins base = state->read.base_pins;
     take_base_answers(call, state);
     if (state->base_answers != NULL && !EVD_CANARY(BELOW_NOT_WITHDRAWN))
@@ -137,10 +148,17 @@ static void read_taken_back(struct evd_call *call, struct save *state) {
     evd_taken_back_read(call, &state->taken_back, base, state->below);
 }
 
-static void save_read(struct evd_call *call) {
+struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_options options) {
     struct save *state = EVD_CALL_STATE(call, save);
+    state->options = options;
     evd_session_read(call, &state->read, bases_of(call), want_answers, want_revisions);
     read_taken_back(call, state);
+    return &state->read;
+}
+
+static void save_read(struct evd_call *call) {
+    (void)evd_save_read(
+        call, (struct evd_save_options){.request = call->request, .completes = call->command == &evd_command_complete});
 }
 
 /* Refuse. */
@@ -154,7 +172,7 @@ static evd_uuid pin_of(const struct evd_call *call, const struct evd_changed_ans
 
 /* All places the request changes, once each: an answer given twice, or given and withdrawn, means nothing. */
 static void collect_changes(struct evd_call *call, struct save *state) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     size_t most = state->changed_count + request->withdrawn.count + state->read.base_pins.count;
     state->changes = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin, most);
     for (size_t i = 0; i < state->changed_count; i++) {
@@ -222,7 +240,7 @@ static void check_whole(struct evd_call *call, struct save *state) {
 }
 
 static bool form_version_fits(struct evd_call *call, struct save *state) {
-    const struct evd_save_request *request = call->request;
+    const struct evd_save_request *request = options_of(call)->request;
     int64_t pinned = state->read.session == NULL ? 0 : state->read.session->pinned_form_version;
     if (state->read.definition != NULL && request->form_version >= pinned) return true;
     bool older = state->read.definition != NULL;
@@ -248,7 +266,7 @@ static struct evd_outcome validate(struct evd_call *call, struct save *state) {
     return evd_errors_outcome(&state->errors);
 }
 
-static struct evd_outcome save_refuse(struct evd_call *call) {
+struct evd_outcome evd_save_refuse(struct evd_call *call) {
     struct save *state = call->state;
     struct evd_outcome outcome = evd_session_refuse(call, &state->read, bases_of(call));
     if (outcome.code == EVD_OK) outcome = evd_session_refuse_stale_answers(call, state->changed, state->changed_count);
@@ -259,7 +277,7 @@ static struct evd_outcome save_refuse(struct evd_call *call) {
     return outcome;
 }
 
-static void save_keep(struct evd_call *call) {
+void evd_save_keep(struct evd_call *call) {
     evd_session_keep(call, &((const struct save *)call->state)->read);
 }
 
@@ -276,6 +294,8 @@ static void write_revision(struct evd_call *call, const struct evd_changed_answe
         .previous = answer->head == NULL ? evd_uuid_nil() : answer->head->current_revision,
         .author = call->caller,
         .digest = {(const char *)answer->digest.bytes, sizeof answer->digest.bytes}};
+    const struct save *state = call->state;
+    if (state->options.copied_from != NULL) revision.copied_from = state->options.copied_from[answer - state->changed];
     revision.path.items = answer->asked->path.items;
     revision.path.count = answer->asked->path.count;
     if (!EVD_CANARY(REVISION_NOT_WRITTEN)) EVD_INSERT_RECORD(call, annotation_revision, &revision);
@@ -306,8 +326,8 @@ static void write_answer(struct evd_call *call, const struct evd_changed_answer 
         EVD_INSERT_RECORD(call, annotation_head, &head);
 }
 
-static void save_derive(struct evd_call *call) {
-    const struct evd_save_request *request = call->request;
+struct evd_session_receipt *evd_save_write(struct evd_call *call) {
+    const struct evd_save_request *request = options_of(call)->request;
     const struct save *state = call->state;
     for (size_t i = 0; i < state->changed_count; i++)
         write_answer(call, &state->changed[i]);
@@ -317,14 +337,18 @@ static void save_derive(struct evd_call *call) {
                                           .form_version = request->form_version,
                                           .pins = state->pins,
                                           .exposed = &state->exposed};
-    evd_session_write(call, &state->read, &outcome, state->changed, state->changed_count);
+    return evd_session_write(call, &state->read, &outcome, state->changed, state->changed_count);
+}
+
+void evd_save_derive(struct evd_call *call) {
+    (void)evd_save_write(call);
 }
 
 #define SAVE_LIKE(command_name, verb)                                                                                  \
     {                                                                                                                  \
         EVD_SESSION_COMMAND(command_name, verb, save_request), .outcomes = EVD_SESSION_OUTCOMES, .read = save_read,    \
-                                                               .refuse = save_refuse, .derive = save_derive,           \
-                                                               .keep = save_keep,                                      \
+                                                               .refuse = evd_save_refuse, .derive = evd_save_derive,   \
+                                                               .keep = evd_save_keep,                                  \
     }
 
 const struct evd_command evd_command_save = SAVE_LIKE("Save", "save");

@@ -5,6 +5,7 @@
 #ifndef EVIDENCED_SRC_COMMANDS_SESSION_H
 #define EVIDENCED_SRC_COMMANDS_SESSION_H
 
+#include "commands/claim/claim.h"
 #include "commands/draft/draft.h"
 #include "commands/session/exposed.h"
 #include "evidenced/base/sha256.h"
@@ -41,6 +42,11 @@ struct evd_session_reads {
     struct evd_pins base_pins;        /* of base_map; none when there is none, or it is corrupt */
     bool is_pinned;                   /* there is one, and it is sound */
     bool route_is_bound;
+    struct evd_study_update *update;      /* NULL: the study, form or stage was not found */
+    struct evd_outcome scopes, admission; /* evaluated while reading, returned in their turn */
+    struct evd_workload workload;         /* read only where the stage limits unfinished studies */
+    struct evd_draft_keeping refused;     /* the request's answers, if one of those two refuses them for good */
+    bool keeps_refused;
 };
 
 /* What a request on a session declares, whichever command it is. */
@@ -50,11 +56,14 @@ struct evd_session_bases {
     int64_t form_version;                    /* 0: the session's own */
     const struct evd_draft_content *content; /* what the request itself changes; NULL: nothing */
     evd_uuid author; /* somebody else's session, whatever they are typing: that is kept. nil: the caller's own */
+    enum evd_session_state state; /* after a Save or Complete; 0 for the other commands */
+    bool decides;                 /* the command also stores a screening decision */
 };
 
 /**
  * Read in two store calls and a scan: what the request names (with want_first's, if any); what that depends on: the
- * bound stages (with want_then's); all sessions of this study's form.
+ * bound stages (with want_then's); all sessions of this study's form. Unless the session's state and form version stay
+ * the same, the project's workflow follows.
  */
 void evd_session_read(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases,
                       void (*want_first)(struct evd_call *), void (*want_then)(struct evd_call *));
@@ -75,7 +84,7 @@ struct evd_outcome evd_session_refuse_held(struct evd_call *call, const struct e
                                            struct evd_session_bases bases);
 
 /** Admission, the last refusal: only of a first version, or one after Withdraw. */
-struct evd_outcome evd_session_admit(struct evd_call *call, const struct evd_session_reads *read);
+struct evd_outcome evd_session_admit(struct evd_call *call, struct evd_session_reads *read);
 
 /** What a refusal keeps: of DraftLeaseHeld what the request itself brought. For a command's keep. */
 void evd_session_keep(struct evd_call *call, const struct evd_session_reads *read);
@@ -98,10 +107,25 @@ struct evd_session_outcome {
     const struct evd_exposed *exposed;
 };
 
-/** Write version, pin map, session head, draft, study; answer with the receipt. */
-void evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
-                       const struct evd_session_outcome *outcome, const struct evd_changed_answer *changed,
-                       size_t changed_count);
+/** Write version, pin map, session head, draft, study; render the receipt and return it. */
+struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
+                                              const struct evd_session_outcome *outcome,
+                                              const struct evd_changed_answer *changed, size_t changed_count);
+
+/* Save and Complete as parts of another command. They own call->state; the command keeps its own in `extra`. */
+struct evd_save_options {
+    const struct evd_save_request *request;
+    bool completes, decides;
+    const evd_uuid *copied_from; /* for each answer, the revision it copies; may be NULL */
+    void *extra;
+};
+
+struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_options options);
+void *evd_save_extra(const struct evd_call *call);
+struct evd_outcome evd_save_refuse(struct evd_call *call);
+void evd_save_keep(struct evd_call *call);
+struct evd_session_receipt *evd_save_write(struct evd_call *call);
+void evd_save_derive(struct evd_call *call);
 
 /* The members all their constants share. */
 #define EVD_SESSION_COMMAND(command_name, verb, request_type)                                                          \
@@ -111,7 +135,7 @@ void evd_session_write(struct evd_call *call, const struct evd_session_reads *re
     .request = &evd_type_##request_type, .answer = &evd_type_session_receipt, .lanes = evd_lane_of_study
 
 #define EVD_SESSION_OUTCOMES                                                                                           \
-    (EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED,     \
-                  EVD_FORM_VERSION_NOT_RENDERABLE, EVD_ENOUGH_REVIEWERS, EVD_AT_CAPACITY, EVD_DRAFT_LEASE_HELD))
+    (EVD_OUTCOMES(EVD_STALE_BASE, EVD_ADMISSION_OUTCOMES, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED,              \
+                  EVD_FORM_VERSION_NOT_RENDERABLE, EVD_DRAFT_LEASE_HELD))
 
 #endif

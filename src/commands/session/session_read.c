@@ -1,6 +1,5 @@
 #include "commands/session/session.h"
 #include "evidenced/base/canary.h"
-#include "evidenced/domain/capacity.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
@@ -59,6 +58,59 @@ static void want_keeping(struct evd_call *call, struct evd_session_reads *read, 
     if (keeping->content != NULL) evd_draft_keeping_want(call, keeping);
 }
 
+/* Most Saves change no state or standing, and so no pool entry. They skip reading the other stages. */
+static bool is_routine(const struct evd_session_reads *read, struct evd_session_bases bases) {
+    return read->scopes.code == EVD_OK && !bases.decides && evd_session_has_place(read->session) &&
+           read->session->state.value == (int)bases.state && read->session->pinned_form_version == bases.form_version &&
+           evd_summary_is_current(evd_summary_find(read->study->summary, read->form->base.id), read->form);
+}
+
+static void read_admission(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases) {
+    static const struct evd_workflow no_stages;
+    read->scopes = evd_session_scopes_open(read->form, read->stages, read->stage_count);
+    const struct evd_workflow *workflow = is_routine(read, bases) ? &no_stages : evd_workflow_read(call);
+    read->update = evd_study_updates_read(call, workflow, &read->study, 1);
+    if (workflow == &no_stages) return;
+    const struct evd_study *study = read->update->study;
+    struct evd_slot slot = {evd_workflow_stage(workflow, bases.stage), EVD_SLOT_FORM};
+    read->route_is_bound = slot.rules != NULL && slot.rules->form == read->form;
+    if (!read->route_is_bound) return;
+    if (read->scopes.code == EVD_STAGE_COMPLETED)
+        read->scopes = call->approved ? evd_ok() : evd_slot_open(slot, workflow, study, evd_call_arena(call));
+    if (evd_session_has_place(read->session) || EVD_CANARY(ADMISSION_SKIPPED)) return;
+    read->admission = evd_admit(slot, study, read->author, call->now_ms, evd_call_arena(call));
+    if (read->admission.code != EVD_OK || slot.rules->settings->max_unfinished == 0 ||
+        bases.state == EVD_SESSION_COMPLETED || evd_claim_find(study, call->ids.form, read->author) != NULL)
+        return;
+    read->workload = evd_workload_read(call, read->author, slot.rules);
+    read->admission = evd_workload_refuse(&read->workload);
+}
+
+/* Answers that a retry would not save either, and that the draft does not hold, become a conflict copy. */
+static void want_refused(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases) {
+    enum evd_outcome_code code = read->scopes.code != EVD_OK ? read->scopes.code : read->admission.code;
+    const struct evd_draft_content *typed = read->draft == NULL ? NULL : read->draft->content;
+    if (code == EVD_OK || evd_outcome_entry_of(code)->retryable || evd_draft_places(bases.content) == 0) return;
+    if (!evd_draft_goes_beyond(bases.content, typed, evd_call_arena(call)) &&
+        !evd_draft_overwrites(bases.content, typed, evd_call_arena(call)))
+        return;
+    read->refused = (struct evd_draft_keeping){.content = bases.content,
+                                               .reason = EVD_COPY_NOT_ADMITTED,
+                                               .session = read->session_id,
+                                               .base_version = bases.base_version,
+                                               .form_version = bases.form_version};
+    evd_draft_keeping_want(call, &read->refused);
+}
+
+static struct evd_outcome keep_refused(struct evd_call *call, struct evd_session_reads *read,
+                                       struct evd_outcome outcome) {
+    if (outcome.code == EVD_ENOUGH_REVIEWERS || outcome.code == EVD_AT_CAPACITY)
+        outcome = evd_outcome_of(outcome.code); /* the default detail adds that the draft is kept */
+    read->keeps_refused = read->refused.content != NULL;
+    if (read->keeps_refused) outcome.members = evd_draft_keeping_member(call, &read->refused);
+    return outcome;
+}
+
 void evd_session_read(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases,
                       void (*want_first)(struct evd_call *), void (*want_then)(struct evd_call *)) {
     const struct evd_stage *route;
@@ -78,27 +130,16 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
     evd_reader_fetch(call);
     read->is_pinned = read->base_map != NULL && evd_pins_unpack(read->base_map->pins, &read->base_pins);
     bool is_others = !evd_uuid_is_nil(bases.author) && read->session != NULL;
-    want_stages(call, read, is_others ? read->session->route_stage : bases.stage);
+    if (is_others) bases.stage = read->session->route_stage;
+    want_stages(call, read, bases.stage);
     want_keeping(call, read, bases);
     if (want_then != NULL) want_then(call);
     evd_reader_fetch(call);
     scan_sessions(call, read);
-}
-
-static struct evd_text uuid_or_null(struct evd_call *call, evd_uuid id) {
-    char text[EVD_UUID_TEXT_BYTES + 1];
-    if (evd_uuid_is_nil(id)) return EVD_TEXT("null");
-    evd_uuid_format(id, text);
-    return evd_text_print(evd_call_arena(call), "\"%s\"", text);
-}
-
-static struct evd_outcome stale_session(struct evd_call *call, evd_uuid declared, evd_uuid current) {
-    struct evd_text a = uuid_or_null(call, declared), b = uuid_or_null(call, current);
-    return (struct evd_outcome){.code = EVD_STALE_BASE,
-                                .members = evd_text_print(evd_call_arena(call),
-                                                          "\"base\":\"session\",\"declared\":" EVD_TEXT_FMT
-                                                          ",\"current\":" EVD_TEXT_FMT,
-                                                          EVD_TEXT_ARG(a), EVD_TEXT_ARG(b))};
+    if (!evd_study_is_there(read->study) || read->form == NULL || !read->route_is_bound) return;
+    read_admission(call, read, bases);
+    want_refused(call, read, bases);
+    evd_reader_fetch(call);
 }
 
 /* What a request consumes must be what is stored; without one, nothing typed may be there that nobody holds. */
@@ -135,11 +176,8 @@ struct evd_outcome evd_session_refuse_unrenderable(const struct evd_session_read
     return evd_outcome_of(unrenderable ? EVD_FORM_VERSION_NOT_RENDERABLE : EVD_OK);
 }
 
-struct evd_outcome evd_session_admit(struct evd_call *call, const struct evd_session_reads *read) {
-    if (evd_session_has_place(read->session) || EVD_CANARY(ADMISSION_SKIPPED)) return evd_ok();
-    const struct evd_form_summary *entry =
-        evd_summary_of_form(read->form, read->sessions, read->session_count, evd_call_arena(call));
-    return evd_capacity_admit(entry, read->form->capacity, call->caller);
+struct evd_outcome evd_session_admit(struct evd_call *call, struct evd_session_reads *read) {
+    return keep_refused(call, read, read->admission);
 }
 
 struct evd_outcome evd_session_refuse(struct evd_call *call, struct evd_session_reads *read,
@@ -147,10 +185,9 @@ struct evd_outcome evd_session_refuse(struct evd_call *call, struct evd_session_
     evd_uuid current = read->session == NULL ? evd_uuid_nil() : read->session->current_version;
     if (!evd_study_is_there(read->study) || read->form == NULL || !read->route_is_bound)
         return evd_outcome_of(EVD_NOT_FOUND);
-    struct evd_outcome outcome = evd_session_scopes_open(read->form, read->stages, read->stage_count);
-    if (outcome.code != EVD_OK) return outcome;
+    if (read->scopes.code != EVD_OK) return keep_refused(call, read, read->scopes);
     bool fits = EVD_CANARY(SESSION_BASE_IGNORED) || evd_uuid_equal(bases.base_version, current);
-    if (!fits) return stale_session(call, bases.base_version, current);
+    if (!fits) return evd_stale_id(call, "session", bases.base_version, current);
     if (!evd_uuid_is_nil(current) && !read->is_pinned) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     return refuse_draft(call, read, bases);
 }
@@ -164,4 +201,5 @@ struct evd_outcome evd_session_refuse_held(struct evd_call *call, const struct e
 
 void evd_session_keep(struct evd_call *call, const struct evd_session_reads *read) {
     if (call->outcome.code == EVD_DRAFT_LEASE_HELD) evd_draft_keeping_write(call, &read->keeping);
+    if (read->keeps_refused) evd_draft_keeping_write(call, &read->refused);
 }

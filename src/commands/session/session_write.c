@@ -24,10 +24,19 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     return session;
 }
 
+/* Reads and exports leave no trace, so a client cannot vouch for a caller whose role shows colleagues' answers. */
+static bool could_read_others(const struct evd_call *call, const struct evd_session_reads *read) {
+    if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS)) return false;
+    for (size_t i = 0; i < read->session_count; i++)
+        if (read->sessions[i]->version_seq > 0 && !evd_uuid_equal(read->sessions[i]->author, read->author)) return true;
+    return false;
+}
+
 static void write_version(struct evd_call *call, const struct evd_session_reads *read,
                           const struct evd_session_outcome *outcome, const struct evd_form_session *session) {
     bool is_own = evd_uuid_equal(read->author, call->caller);
-    bool declared = outcome->exposed->asked != NULL || !is_own; /* somebody else's command shows its author nothing */
+    /* Somebody else's command shows its author nothing. */
+    bool declared = !is_own || (outcome->exposed->asked != NULL && !could_read_others(call, read));
     struct evd_form_session_version version = {
         .base.id = session->current_version,
         .session = read->session_id,
@@ -83,11 +92,13 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     for (size_t i = 0; i < read->session_count; i++)
         if (!evd_uuid_equal(read->sessions[i]->base.id, session->base.id)) heads[count++] = read->sessions[i];
     heads[count++] = session;
-    struct evd_study *study = EVD_CHANGE(call, study, read->study);
+    struct evd_study *study = read->update->study;
     struct evd_form_summary *entry = evd_summary_of_form(read->form, heads, count, arena);
-    study->summary = evd_summary_with(read->study->summary, read->form, entry, arena);
+    study->summary = evd_summary_with(study->summary, read->form, entry, arena);
+    evd_claim_release(study, call->ids.form, read->author, arena);
+    if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);
     if (EVD_CANARY(FORM_WRITTEN)) EVD_REPLACE_RECORD(call, form, EVD_CHANGE(call, form, read->form));
-    if (!EVD_CANARY(STUDY_NOT_WRITTEN)) EVD_REPLACE_RECORD(call, study, study);
+    if (!EVD_CANARY(STUDY_NOT_WRITTEN)) evd_study_update_write(call, read->update);
     return study->base.version;
 }
 
@@ -105,9 +116,9 @@ static void answer(struct evd_call *call, struct evd_session_receipt *receipt, c
     evd_call_receipt(call, &evd_type_session_receipt, receipt);
 }
 
-void evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
-                       const struct evd_session_outcome *outcome, const struct evd_changed_answer *changed,
-                       size_t changed_count) {
+struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
+                                              const struct evd_session_outcome *outcome,
+                                              const struct evd_changed_answer *changed, size_t changed_count) {
     int64_t seq = read->session == NULL ? 1 : read->session->version_seq + 1;
     evd_uuid version_id = evd_session_version_id(read->session_id, seq, call->command_id);
     const struct evd_form_session *session = write_session(call, read, outcome, version_id);
@@ -125,4 +136,5 @@ void evd_session_write(struct evd_call *call, const struct evd_session_reads *re
     receipt.draft_etag = write_draft(call, read, version_id) - EVD_CANARY(RECEIPT_OF_OLD_DRAFT);
     receipt.study_version = write_study(call, read, session);
     answer(call, &receipt, changed, changed_count);
+    return evd_arena_copy(evd_call_arena(call), &receipt, sizeof receipt);
 }

@@ -3,6 +3,12 @@
  * shown only to who may see it.
  */
 #include "evidenced/domain/study.h"
+#include "evidenced/commands/study_update.h"
+#include "evidenced/domain/draft.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/read/review.h"
+#include "evidenced/records/keys.h"
 #include "read/support.h"
 
 static struct evd_member_entry_view entry_of(const struct evd_summary_member *member) {
@@ -61,6 +67,9 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
     view.labels.items = study->labels.items;
     view.labels.count = study->labels.count;
     if (study->summary == NULL) return view;
+    view.presence = evd_presence_of(call, study);
+    view.screening.items = evd_screening_entries_of(call, study);
+    view.screening.count = study->summary->profiles.count;
     view.forms.count = study->summary->forms.count;
     view.forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, view.forms.count);
     for (size_t i = 0; i < view.forms.count; i++)
@@ -98,7 +107,8 @@ const struct evd_command evd_command_get_study = {
  */
 struct list_studies {
     struct evd_page_scan page;
-    const struct evd_stage *stage;
+    const struct evd_stage_rules *rules;
+    const struct evd_session_draft **drafts; /* the caller's on the stage's form, by study */
 };
 
 static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies, .answer = &evd_type_study_page};
@@ -120,28 +130,46 @@ static struct evd_outcome list_parse(struct evd_call *call) {
 static void list_read(struct evd_call *call) {
     struct list_studies *state = EVD_CALL_STATE(call, list_studies);
     bool filtered = call->page.state.bytes != NULL;
-    EVD_WANT(call, STAGE, call->page.stage, &state->stage);
     evd_reader_fetch(call);
     evd_list_read(call, &by_random_key, NULL, filtered ? EVD_LIMIT_PAGE : 0, &state->page);
+    if (filtered) state->rules = evd_workflow_stage(evd_workflow_read(call), call->page.stage);
+    if (state->rules == NULL) return;
+    state->drafts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, state->page.count);
+    for (size_t i = 0; state->rules->form != NULL && i < state->page.count; i++) {
+        evd_uuid study = state->page.records[i]->id, form = state->rules->form->base.id;
+        EVD_WANT(call, SESSION_DRAFT, evd_form_session_id(call->ids.project, study, form, call->caller),
+                 &state->drafts[i]);
+    }
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call) {
     const struct list_studies *state = call->state;
-    return evd_outcome_of(call->page.state.bytes != NULL && state->stage == NULL ? EVD_NOT_FOUND : EVD_OK);
+    return evd_outcome_of(call->page.state.bytes != NULL && state->rules == NULL ? EVD_NOT_FOUND : EVD_OK);
 }
 
 static const struct evd_study *study_at(const struct evd_page_scan *page, size_t at) {
     return (const struct evd_study *)page->records[at];
 }
 
-/* Without opened batches every study is in every stage's pool, untouched until somebody saves. */
-static enum evd_pool_state pool_state_of(const struct evd_study *study, evd_uuid stage) {
-    for (size_t i = 0; study->summary != NULL && i < study->summary->stages.count; i++) {
-        const struct evd_stage_projection *projection = &study->summary->stages.items[i];
-        if (!evd_uuid_equal(projection->stage, stage) || (projection->candidates == 0 && !projection->ready)) continue;
-        return projection->ready ? EVD_POOL_READY : EVD_POOL_IN_PROGRESS;
-    }
-    return EVD_POOL_UNTOUCHED;
+/* None for a study outside the stage's pool. */
+static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
+    const struct list_studies *state = call->state;
+    const struct evd_stage_rules *rules = state->rules;
+    const struct evd_study *study = study_at(&state->page, at);
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_form_summary *form = evd_summary_find(summary, rules->settings->form);
+    const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
+    int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
+    if (!evd_stage_holds(rules, study, evd_call_arena(call))) return EVD_NONE_OF_pool_state;
+    if (result == EVD_SCREENING_EXCLUDED || (result == EVD_SCREENING_INCLUDED && rules->form == NULL))
+        return EVD_POOL_READY;
+    if (form != NULL && form->ready && (rules->profile == NULL || result == EVD_SCREENING_INCLUDED))
+        return EVD_POOL_READY;
+    bool begun = outcome != NULL || (form != NULL && form->places > 0) ||
+                 (state->drafts[at] != NULL && evd_draft_places(state->drafts[at]->content) > 0);
+    for (size_t i = 0; i < summary->claims.count; i++)
+        begun |= evd_uuid_equal(summary->claims.items[i].route_stage, call->page.stage);
+    return begun ? EVD_POOL_IN_PROGRESS : EVD_POOL_UNTOUCHED;
 }
 
 static void list_derive(struct evd_call *call) {
@@ -151,7 +179,7 @@ static void list_derive(struct evd_call *call) {
     size_t shown = 0, examined = 0;
     while (examined < page->count && shown < call->page.limit) {
         const struct evd_study *study = study_at(page, examined++);
-        if (wanted == 0 || pool_state_of(study, call->page.stage) == (enum evd_pool_state)wanted)
+        if (wanted == 0 || pool_state_of(call, examined - 1) == (enum evd_pool_state)wanted)
             items[shown++] = view_of(call, study);
     }
     page->more |= examined < page->count;

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { Caller, newKey, ok, type Schemas } from './caller.js';
 import type { Daemon } from './daemon.js';
+import { Screening, body } from './screening.js';
 import { Tab } from './tab.js';
 
 export const questions: Schemas['QuestionInput'][] = [
@@ -97,14 +98,16 @@ export class Review {
     const { sessionId } = await tab.put({ participants: 2 });
     const held = await other.refused('DraftLeaseHeld', { participants: 3 });
     const imported = await this.admin.finish(`${this.path}/imports`, { text: 'title\nImported\n', headers: { 'Content-Type': 'text/csv' } });
-    return { tab, ids: { session: sessionId, version: tab.base!, copy: held['copyId'] as string, operation: imported.json.id } };
+    const { profile } = await Screening.add(this, { agreement: { mode: 'dual' } });
+    const { publishedVersionId } = await body(this.admin.get(`${this.path}/profiles/${profile}`));
+    return { tab, ids: { profile, profileVersion: publishedVersionId, session: sessionId, version: tab.base!, copy: held['copyId'] as string, operation: imported.json.id } };
   }
 
   /** The path with ids in it: these, else the review's own. */
   filled(path: string, others: Ids = {}): string {
     const own: Ids = { project: this.project, study: this.studies[0]!, form: this.form, stage: this.stage, investigator: this.admin.id };
     const formVersion: Ids = path.includes('/forms/{form}/versions/') ? { version: this.formVersion } : {};
-    return path.replace(/\{(\w+)\}/g, (_, name: string) => {
+    return path.replace('{profile}/versions/{version}', '{profile}/versions/{profileVersion}').replace(/\{(\w+)\}/g, (_, name: string) => {
       const id = { ...own, ...others, ...formVersion }[name];
       assert.ok(id !== undefined, `no ${name} for ${path}`);
       return id;

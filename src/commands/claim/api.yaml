@@ -1,0 +1,167 @@
+tags:
+  Claims: Getting the next study, holding it while you work, and releasing studies in batches.
+
+operations:
+  NextStudy:
+    tag: Claims
+    summary: Claim the next study
+    description: |
+      Claims a study that needs the caller, in random order. A claim the caller already holds is returned first.
+      When there is none, `study` is null and `reason` says why.
+    request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", study: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
+  ClaimStudy:
+    tag: Claims
+    summary: Claim a particular study
+    description: |
+      Takes a slot, or adds a page to the caller's claim. The first Save or decision replaces the claim.
+    request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
+  RenewClaim:
+    tag: Claims
+    summary: Send a claim's heartbeat
+    description: |
+      Extends the lease once a quarter of it has passed. `claim` is null when the claim has ended.
+    request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
+    response: {stamp: "117203451199488004", claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
+  LeaveClaim:
+    tag: Claims
+    summary: Leave a study
+    description: |
+      Removes a page from the claim. The last page releases it, unless a recently written draft keeps it.
+    request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: null}
+  SkipStudy:
+    tag: Claims
+    summary: Skip a study
+    description: |
+      Releases the caller's claim. NextStudy then offers them the study only with `includeSkipped`. A draft is kept.
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: null}
+  ReleaseClaim:
+    tag: Claims
+    summary: Release another reviewer's claim
+    description: |
+      Frees the slot and records that in the pool ledger. The reviewer's draft is kept.
+    request: {reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: null}
+  ListClaims:
+    tag: Claims
+    summary: List a stage's claims
+    description: |
+      Who holds which study, and until when.
+    response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, claims: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}]}], next: null}
+  ListWork:
+    tag: Claims
+    summary: List my work
+    description: |
+      The caller's claims, and their sessions that are unfinished, have a draft or need updating.
+      A page examines at most 500 sessions, so it can be short and still have a `next`.
+    response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, formId: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, state: draft, hasDraft: true, needsUpdating: false}], next: null, claims: []}
+  OpenBatch:
+    tag: Claims
+    summary: Open a batch, or grant studies to a reviewer
+    description: |
+      From its first batch or grant on, a stage admits new reviewers only to studies that were opened or granted to them.
+    request: {planVersion: 0, count: 1}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", planVersion: 1, studies: [5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f], more: false}
+  ListPoolEvents:
+    tag: Claims
+    summary: Read the pool ledger
+    description: |
+      Batches, grants and released claims, newest first.
+    response: {items: [{kind: batchOpened, studies: [5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f], actorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, at: "2026-03-01T09:00:00.000Z"}], next: null, planVersion: 1}
+
+members:
+  presence: Who is on the study now. Left out when nobody is.
+
+enums:
+  slot_kind: What a claim holds a slot of.
+  pool_event_kind: What an administrator did to a pool.
+  empty_reason: |
+    `poolEmpty`: no study in the pool needs a reviewer. `needsOthers`: the rest need somebody other than the caller.
+    `allTaken`: other reviewers hold the rest. `onlySkipped`: the caller skipped the rest. `updating`: a definition or
+    study is changing; retry shortly. `searching`: the search reached its limit for one request; request again with a new
+    key. `limitReached`: the caller has too many unfinished studies. `notPublished`: the stage has no published form or
+    profile. `stageCompleted`: the stage is closed.
+
+types:
+  claim_view:
+    description: "A reviewer's temporary hold on a slot of a study."
+    members:
+      stageId: "The stage it was taken through."
+      kind: "Whether the reviewer is to screen the study or fill in its form."
+      scopeId: "The form or profile."
+      pages: "How many pages hold it."
+      claimedAt: "When it was taken."
+      leaseMs: "The length of the lease. Send a heartbeat within a third of it."
+      leaseExpiresAt: "When it ends, unless a heartbeat or a recent draft extends it."
+  presence_view:
+    description: "Who is on a study now."
+    members:
+      others: "Other reviewers with an unexpired claim."
+      own: "The caller's unexpired claims."
+  claimed_study_view:
+    description: "A study and its claims."
+    members:
+      claims: "One past its expiry is listed until it is removed or a draft extends it."
+  claimed_study_page:
+    description: "One page of claimed studies."
+  work_view:
+    description: "One of the caller's sessions that needs attention."
+    members:
+      stageId: "The stage it was last worked on through."
+      hasDraft: "It has unsaved answers."
+      needsUpdating: "A publication requires it to be updated."
+  work_page:
+    description: "One page of the caller's work."
+    members:
+      claims: "The studies the caller has claimed; on the first page only."
+  pool_event_view:
+    description: "One entry of the pool ledger."
+    members:
+      kind: "What was done."
+      studies: "The studies it applied to."
+      actorId: "The administrator."
+  pool_event_page:
+    description: "One page of the pool ledger."
+    members:
+      planVersion: "The number of batches and grants so far. At 0 every study is open."
+  next_request:
+    description: "Options for choosing a study."
+    members:
+      pageId: "A random id of the browser tab, so that several tabs can share the claim."
+      includeSkipped: "Also offer studies the caller skipped."
+  next_receipt:
+    description: "The claimed study, or why there is none."
+    members:
+      study: "The study's id."
+      claim: "The caller's claim on it."
+      reason: "Present when `study` is null."
+  claim_request:
+    description: "The page that holds a claim."
+    members:
+      pageId: "A random id of the browser tab, so that several tabs can share the claim."
+  leave_claim_request:
+    description: "The page that leaves."
+    members:
+      pageId: "Left out: all of the caller's pages."
+      suspend: "After the last page, keep the claim for the stage's `suspendedGraceMinutes`."
+  release_claim_request:
+    description: "Whose claim to release."
+  claim_receipt:
+    description: "The claim after the command."
+    members:
+      claim: "Null: the reviewer holds none."
+  open_batch_request:
+    description: "The studies to open: a count or a list."
+    members:
+      planVersion: "As the pool ledger or the previous batch returned it; 0 at first."
+      count: "Open a random sample of this size."
+      studies: "Open these studies."
+      reviewerId: "Grant them to this reviewer only."
+  open_batch_receipt:
+    description: "What was opened."
+    members:
+      planVersion: "For the next batch."
+      studies: "The studies that were not open before."
+      more: "The sample stopped at the scan limit: request the remainder."

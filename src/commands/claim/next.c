@@ -1,0 +1,172 @@
+/*
+ * Next: find a study that needs the caller, and claim it.
+ *
+ * The pool is a ring ordered by random key. Each reviewer walks it from a cursor of their own, so a study they cannot
+ * take is passed once per lap and not once per call. Entries only nominate: admission decides on the study itself.
+ * Until the entries are filled under the current definitions, the same walk derives them from the studies index.
+ */
+#include "commands/claim/claim.h"
+
+/* One call's work, in pool entries read. */
+enum { BUDGET = 16384, STUDY_COST = 16, CANDIDATE_COST = 256, FIRST_PAGE = 4, LARGEST_PAGE = 256 };
+
+struct next {
+    const struct evd_workflow *workflow;
+    const struct evd_stage_rules *rules;
+    struct evd_workload workload;
+    struct evd_pool_cursor cursor;
+    size_t spent;
+    bool needs_fill;
+    struct evd_study_update *found;
+    struct evd_slot slot;
+    enum evd_empty_reason reason;
+};
+
+static enum evd_outcome_code try_study(struct evd_call *call, struct next *state, const struct evd_study *study,
+                                       enum evd_slot_kind kind) {
+    if (!evd_study_is_there(study)) return EVD_NOT_FOUND;
+    struct evd_study_update *update = evd_study_updates_read(call, state->workflow, &study, 1);
+    state->slot = (struct evd_slot){state->rules, kind};
+    enum evd_outcome_code code = evd_claim_refuse(call, state->slot, update, &state->workload).code;
+    if (code == EVD_OK) state->found = update;
+    return code;
+}
+
+static void resume_claim(struct evd_call *call, struct next *state) {
+    for (size_t i = 0; i < state->workload.claimed_count && state->found == NULL; i++) {
+        const struct evd_study *study = state->workload.claimed[i];
+        const struct evd_claim *claim = evd_claim_find(study, state->rules->settings->profile, call->caller);
+        if (claim == NULL) claim = evd_claim_find(study, state->rules->settings->form, call->caller);
+        if (claim != NULL) (void)try_study(call, state, study, (enum evd_slot_kind)claim->kind.value);
+    }
+}
+
+/* Sets state->found, or returns why the entry is not for the caller. */
+static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state, const struct evd_pool_entry *entry) {
+    const struct evd_next_request *request = call->request;
+    const struct evd_study *study;
+    if (entry->random_key == 0) return EVD_EMPTY_POOL;
+    if (evd_uuids_contain(entry->reviewers, call->caller) ||
+        (entry->only_for.count > 0 && !evd_uuids_contain(entry->only_for, call->caller)))
+        return EVD_EMPTY_NEEDS_OTHERS;
+    if (entry->open_at > call->now_ms) return EVD_EMPTY_ALL_TAKEN;
+    if (!request->include_skipped && evd_uuids_contain(entry->skipped_by, call->caller)) return EVD_EMPTY_ONLY_SKIPPED;
+    state->spent += CANDIDATE_COST;
+    EVD_WANT(call, STUDY, entry->study, &study);
+    evd_reader_fetch(call);
+    enum evd_outcome_code code = try_study(call, state, study, (enum evd_slot_kind)entry->kind.value);
+    if (evd_outcome_entry_of(code)->retryable) return EVD_EMPTY_UPDATING;
+    return code == EVD_AT_CAPACITY ? EVD_EMPTY_ALL_TAKEN : EVD_EMPTY_POOL;
+}
+
+static struct evd_pool_cursor cursor_at(evd_uuid stage, int64_t key) {
+    return (struct evd_pool_cursor){.stage = stage, .key = key, .origin = key, .reason = evd_name_of(EVD_EMPTY_POOL)};
+}
+
+static const struct evd_pool_cursor *stored_cursor(const struct evd_reviewer_queue *queue, evd_uuid stage) {
+    for (size_t i = 0; i < queue->cursors.count; i++)
+        if (evd_uuid_equal(queue->cursors.items[i].stage, stage)) return &queue->cursors.items[i];
+    return NULL;
+}
+
+/* A reviewer who lost a race moves to a random position; otherwise the same two would meet on every study. */
+static struct evd_pool_cursor first_cursor(const struct evd_call *call, const struct next *state) {
+    const struct evd_pool_cursor *stored = stored_cursor(state->workload.queue, call->ids.stage);
+    if (stored != NULL && call->attempts_charged == 0) return *stored;
+    evd_uuid hash = evd_made_id("poolCursor", call->caller, call->command_id, call->attempts_charged);
+    uint64_t key;
+    memcpy(&key, hash.bytes + sizeof key, sizeof key);
+    return cursor_at(call->ids.stage, (int64_t)(key & INT64_MAX));
+}
+
+/* True when a study was found or the lap is complete; false when the budget ran out. */
+static bool search(struct evd_call *call, struct next *state) {
+    struct evd_pool_cursor *cursor = &state->cursor;
+    bool filled = evd_pool_is_filled(state->rules);
+    for (size_t limit = FIRST_PAGE; state->spent < BUDGET; limit = limit < LARGEST_PAGE ? limit * 4 : limit) {
+        const void *const *records;
+        size_t count = evd_pool_scan(call, filled ? state->rules->stage : NULL, cursor->key, limit, &records);
+        for (size_t i = 0; i < count; i++) {
+            const struct evd_pool_entry *entry =
+                filled ? records[i] : evd_pool_entry_of(state->rules, records[i], evd_call_arena(call));
+            int64_t key = filled ? entry->random_key : ((const struct evd_study *)records[i])->random_key;
+            if (cursor->wrapped && key > cursor->origin) return true;
+            int reason = (int)try_entry(call, state, entry);
+            if (reason > cursor->reason.value) cursor->reason = evd_name_of(reason);
+            cursor->key = key;
+            state->spent += filled ? 1 : STUDY_COST;
+            if (state->found != NULL || state->spent >= BUDGET) return state->found != NULL;
+        }
+        if (count == limit) continue;
+        if (cursor->wrapped) return true;
+        cursor->wrapped = true;
+        cursor->key = 0;
+    }
+    return false;
+}
+
+/* Why the stage offers no new study at all, if so. */
+static enum evd_empty_reason closed_reason(struct evd_call *call, const struct next *state) {
+    struct evd_slot slot = {state->rules, state->rules->profile != NULL ? EVD_SLOT_PROFILE : EVD_SLOT_FORM};
+    if (evd_uuid_is_nil(evd_slot_scope(slot))) return EVD_EMPTY_NOT_PUBLISHED;
+    enum evd_outcome_code code = evd_slot_open(slot, state->workflow, NULL, evd_call_arena(call)).code;
+    if (code == EVD_STAGE_COMPLETED) return EVD_EMPTY_STAGE_COMPLETED;
+    if (code != EVD_OK || (slot.kind == EVD_SLOT_FORM && call->now_ms < state->rules->form->paused_until))
+        return EVD_EMPTY_UPDATING;
+    return state->workload.at_limit ? EVD_EMPTY_LIMIT_REACHED : EVD_NONE_OF_empty_reason;
+}
+
+static void next_read(struct evd_call *call) {
+    struct next *state = EVD_CALL_STATE(call, next);
+    const struct evd_reviewer_queue *prefetched;
+    EVD_WANT(call, REVIEWER_QUEUE, evd_membership_id(call->ids.project, call->caller), &prefetched);
+    state->workflow = evd_workflow_read(call);
+    state->rules = evd_workflow_stage(state->workflow, call->ids.stage);
+    if (state->rules == NULL) return;
+    state->workload = evd_workload_read(call, call->caller, state->rules);
+    state->cursor = first_cursor(call, state);
+    state->reason = closed_reason(call, state);
+    resume_claim(call, state);
+    if (state->found != NULL || state->reason != EVD_NONE_OF_empty_reason) return;
+    state->needs_fill = evd_pool_needs_fill(call, state->workflow, state->rules);
+    state->reason = search(call, state) ? (enum evd_empty_reason)state->cursor.reason.value : EVD_EMPTY_SEARCHING;
+}
+
+static struct evd_outcome next_refuse(struct evd_call *call) {
+    const struct next *state = call->state;
+    return evd_outcome_of(state->rules == NULL ? EVD_NOT_FOUND : EVD_OK);
+}
+
+static void write_cursor(struct evd_call *call, const struct next *state) {
+    struct evd_reviewer_queue *queue = state->workload.queue;
+    const struct evd_pool_cursor *old = stored_cursor(queue, call->ids.stage);
+    struct evd_pool_cursor cursor =
+        state->reason == EVD_EMPTY_SEARCHING ? state->cursor : cursor_at(call->ids.stage, state->cursor.key);
+    if (old == NULL && queue->cursors.count == EVD_LIMIT_BOUND_STAGES) old = queue->cursors.items;
+    EVD_LIST_PUT(evd_call_arena(call), queue->cursors, old, &cursor);
+    EVD_PUT_RECORD(call, reviewer_queue, queue);
+}
+
+static void next_derive(struct evd_call *call) {
+    const struct evd_next_request *request = call->request;
+    const struct next *state = call->state;
+    struct evd_next_receipt receipt = {.command_id = call->command_id, .stamp = call->stamp};
+    if (state->found != NULL) {
+        receipt.study = state->found->study->base.id;
+        receipt.claim = evd_claim_take(call, state->slot, state->found->study, request->page);
+        evd_study_update_write(call, state->found);
+    } else {
+        receipt.reason = evd_name_of(state->reason);
+    }
+    write_cursor(call, state);
+    if (state->needs_fill) evd_pool_begin_fill(call, state->rules);
+    evd_call_receipt(call, &evd_type_next_receipt, &receipt);
+}
+
+const struct evd_command evd_command_next_study = {
+    EVD_STAGE_WORK("NextStudy", "/next", EVD_CAN_EXTRACT, next_request, next_receipt),
+    .scope = EVD_WRITES_CLAIMS,
+    .read = next_read,
+    .refuse = next_refuse,
+    .derive = next_derive,
+};

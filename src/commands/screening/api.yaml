@@ -1,0 +1,227 @@
+tags:
+  Screening: Profiles, votes, collective outcomes and adjudication.
+
+parameters:
+  profile: The screening profile's id.
+
+operations:
+  CreateProfile:
+    tag: Screening
+    summary: Create a screening profile
+    description: |
+      Stores the definition as a draft. Publish it, and name the profile in a stage's `profileId`.
+    request: {name: Abstracts, definition: {criteria: Randomised trials in adults., agreement: {mode: dual}, exclusionReasons: [{id: design, label: Wrong design}]}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 1}
+  ListProfiles:
+    tag: Screening
+    summary: List the profiles
+    description: |
+      By name.
+    response: {items: [{id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, name: Abstracts, version: 2, publishedVersion: 1, definition: {criteria: Randomised trials in adults., agreement: {mode: dual}, exclusionReasons: [{id: design, label: Wrong design}]}}], next: null}
+  GetProfile:
+    tag: Screening
+    summary: Read a profile
+    description: |
+      With its published definition.
+    response: {id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, name: Abstracts, version: 2, publishedVersion: 1, definition: {criteria: Randomised trials in adults., agreement: {mode: dual}, exclusionReasons: [{id: design, label: Wrong design}]}}
+  EditProfile:
+    tag: Screening
+    summary: Replace a profile's draft
+    description: |
+      Reviewers see no change until the draft is published.
+    request: {baseVersion: 1, definition: {criteria: Randomised trials in adults., agreement: {mode: dual}, exclusionReasons: [{id: design, label: Wrong design}]}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 2}
+  PublishProfile:
+    tag: Screening
+    summary: Publish a profile
+    description: |
+      Makes the draft the profile's first version.
+    request: {baseVersion: 1}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 2}
+  GetProfileVersion:
+    tag: Screening
+    summary: Read a published version of a profile
+    description: |
+      It never changes.
+    response: {id: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1, profileVersion: 1, publishedAt: "2026-03-01T09:00:00.000Z", definition: {criteria: Randomised trials in adults., agreement: {mode: dual}, exclusionReasons: [{id: design, label: Wrong design}]}}
+  Decide:
+    tag: Screening
+    summary: Vote on a study, or correct my vote
+    description: |
+      Stores the vote, recomputes the outcome and ends the caller's claim. A first vote needs a claim or a free slot.
+    request: {profileVersion: 1, decision: exclude, reason: design}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, studyVersion: 3}
+  CompleteAndDecide:
+    tag: Screening
+    summary: Complete a form and vote
+    description: |
+      Commits both together, in a stage that has a form and a profile. If only the form has no slot left, the vote is
+      stored, `dependentClaim` says why, and the answers stay in the draft or in a conflict copy.
+    request: {complete: {stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, formVersion: 1, baseVersion: null, draft: null, answers: []}, decide: {profileVersion: 1, decision: include}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, studyVersion: 3, dependentClaim: EnoughReviewers}
+  Adjudicate:
+    tag: Screening
+    summary: Settle a conflict
+    description: |
+      For somebody who did not vote on the study. The adjudication applies until one of the votes is corrected.
+    request: {profileVersion: 1, decision: include, inputs: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1]}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a, studyVersion: 6}
+  GetScreening:
+    tag: Screening
+    summary: Read a study's screening
+    description: |
+      A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
+      outcome; those who are reviewers too, only once the study needs no more votes.
+    response: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, voteCount: 1, updating: false, own: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}
+  ListOutcomes:
+    tag: Screening
+    summary: Read the history of a screening outcome
+    description: |
+      Every vote, correction, adjudication and re-evaluation with the outcome after it, oldest first.
+    response: {items: [{seq: 2, at: "2026-03-01T09:00:00.000Z", outcome: {profileVersion: 1, candidateResult: Conflict, finalResult: Conflict, includes: 1, excludes: 1, needed: 2, inputs: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1]}, cause: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}], next: null}
+  ListConflicts:
+    tag: Screening
+    summary: List conflicts that await adjudication
+    description: |
+      At most 100 per page.
+    response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, voteCount: 2, updating: false, own: null, outcome: {profileVersion: 1, candidateResult: Conflict, finalResult: Conflict, includes: 1, excludes: 1, needed: 2, inputs: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1]}}], next: null}
+
+members:
+  screening: One entry for each profile under which somebody has voted.
+
+enums:
+  verdict: A screening decision.
+  screening_result: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide."
+  agreement_mode: |
+    `single`: one vote decides. `dual`: two votes; a disagreement is adjudicated. `tieBreak`: two votes, and a third
+    if they disagree. `majority`: `reviewers` votes; a tie is adjudicated.
+
+types:
+  agreement:
+    description: How votes become an outcome.
+    members: {mode: The rule., reviewers: The number of votes in majority mode.}
+  exclusion_reason:
+    description: A primary reason to exclude a study.
+    members: {id: Unique in the profile., subReasons: Offered once this reason is chosen.}
+  profile_definition:
+    description: The criteria and rules of a screening profile.
+    members:
+      criteria: The eligibility criteria, as plain text.
+      agreement: How votes become an outcome.
+      exclusionReasons: The reasons a reviewer can choose from.
+      reasonRequired: Every exclusion must give a reason.
+  vote:
+    description: A reviewer's current decision.
+    members:
+      decisionId: The `baseDecision` of a correction.
+      decision: Include or exclude.
+      reason: The id of the primary exclusion reason.
+      profileVersion: The version it was made under.
+  screening_outcome:
+    description: The collective result of the votes that count.
+    members:
+      profileVersion: The version it was evaluated under.
+      candidateResult: What the votes alone give.
+      finalResult: The result after adjudication. Dependent stages use this.
+      includes: Votes to include.
+      excludes: Votes to exclude.
+      needed: Votes the agreement mode needs in all.
+      inputs: The ids of the votes, sorted.
+      adjudicationId: The adjudication that applies to these votes.
+  profile_view:
+    description: "A screening profile."
+    members:
+      publishedVersion: "0: not published yet."
+      publishedVersionId: "For GetProfileVersion."
+      definition: "The published definition."
+      draft: "Unpublished changes; for administrators."
+  profile_page:
+    description: "One page of profiles."
+  profile_version_view:
+    description: "One published definition of a profile."
+    members:
+      profileVersion: "Its number."
+      definition: "The criteria and rules."
+  decision_view:
+    description: "A vote or an adjudication."
+    members:
+      authorId: "Who decided."
+      decision: "Include or exclude."
+      reason: "The id of the primary exclusion reason."
+      subReasons: "Ids of sub-reasons of that reason."
+      notes: "Free text."
+      profileVersion: "The version whose criteria the person saw."
+      previousId: "The decision it replaces."
+      inputs: "Of an adjudication: the votes it settles."
+  screening_entry_view:
+    description: "The screening of a study under one profile, as last stored."
+    members:
+      profileId: "The profile."
+      voteCount: "The votes that count."
+      own: "The caller's vote."
+      outcome: "For administrators and reconcilers."
+  screening_view:
+    description: "The screening of a study under one profile."
+    members:
+      voteCount: "The votes that count."
+      updating: "The stored outcome is being re-evaluated; the one shown is already current."
+      own: "The caller's vote."
+      outcome: "For administrators and reconcilers."
+      votes: "Shown with `outcome`."
+      adjudication: "The latest one. It applies only if `outcome.adjudicationId` names it."
+  screening_page:
+    description: "One page of conflicts."
+  outcome_view:
+    description: "One state of a screening outcome."
+    members:
+      seq: "Its position in the history."
+      outcome: "The outcome from then on."
+      cause: "Null: a re-evaluation after the profile changed."
+  outcome_page:
+    description: "One page of an outcome's history."
+  create_profile_request:
+    description: "A new profile."
+    members:
+      definition: "Its first draft."
+  edit_profile_request:
+    description: "A new draft of a profile."
+    members:
+      baseVersion: "The profile's `version`."
+      definition: "Replaces the draft."
+  publish_profile_request:
+    description: "Publishes a profile's draft."
+    members:
+      baseVersion: "The profile's `version`."
+  decide_request:
+    description: "A vote, or a correction of the caller's vote."
+    members:
+      decision: "Include or exclude."
+      reason: "The id of the primary exclusion reason."
+      subReasons: "Ids of sub-reasons of that reason."
+      notes: "Free text."
+      profileVersion: "The version whose criteria the person saw."
+      baseDecision: "The vote it corrects. Left out for the first."
+      dependentStage: "At Include, claim this stage's form. Default: the form of the same stage, if any."
+  adjudicate_request:
+    description: "Settles conflicting votes."
+    members:
+      decision: "Include or exclude."
+      reason: "The id of the primary exclusion reason."
+      subReasons: "Ids of sub-reasons of that reason."
+      notes: "Free text."
+      profileVersion: "The version whose criteria the person saw."
+      baseDecision: "The adjudication in force, to replace it."
+      inputs: "The outcome's `inputs` as the adjudicator saw them."
+  complete_and_decide_request:
+    description: "A Complete and a vote in one stage."
+    members:
+      complete: "As for Complete."
+      decide: "As for Decide."
+  decision_receipt:
+    description: "A stored decision. It says nothing of other votes."
+    members:
+      decisionId: "The `baseDecision` of a correction."
+      dependentClaim: "`OK`, or the outcome that refused the form's slot. The decision stands either way."
+      claim: "The claim on the dependent form."
+      session: "The completed form."
+      copyId: "Where the answers are stored when the form's slot was refused."

@@ -1,0 +1,242 @@
+/* Screening decisions: a vote or its correction, alone or with a completed form, and an adjudication. */
+#include "commands/session/session.h"
+#include "evidenced/domain/screening.h"
+
+struct deciding {
+    struct evd_stage_study at;
+    struct evd_decision decision;
+    const char *pointer; /* of the decision in the body */
+    const struct evd_profile_version *version;
+    const struct evd_stage_rules *dependent; /* whose form to claim; NULL: none */
+    struct evd_workload workload;
+    const struct evd_session_reads *session; /* CompleteAndDecide only */
+};
+
+/* The members that both request types have. */
+#define DECISION_OF(request)                                                                                           \
+    ((struct evd_decision){.profile_seq = (request)->profile_version,                                                  \
+                           .verdict = (request)->verdict,                                                              \
+                           .reason = (request)->reason,                                                                \
+                           .sub_reasons = (request)->sub_reasons,                                                      \
+                           .notes = (request)->notes,                                                                  \
+                           .previous = (request)->base_decision})
+
+static void read_decision(struct evd_call *call, struct deciding *state) {
+    struct evd_decision *decision = &state->decision;
+    if (state->at.update == NULL || state->at.rules->profile == NULL) return;
+    decision->base.id = evd_made_id("decision", call->ids.project, call->command_id, 0);
+    decision->study = call->ids.study;
+    decision->profile = state->at.rules->profile->base.id;
+    decision->route_stage = state->at.rules->stage->base.id;
+    decision->author = call->caller;
+    decision->command_id = call->command_id;
+    decision->decided_at = call->now_ms;
+    EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(state->at.rules->profile, decision->profile_seq),
+             &state->version);
+    evd_reader_fetch(call);
+}
+
+static void read_vote(struct evd_call *call, struct deciding *state, const struct evd_decide_request *request) {
+    state->decision = DECISION_OF(request);
+    read_decision(call, state);
+    if (state->at.update == NULL) return;
+    const struct evd_stage_rules *dependent =
+        evd_workflow_stage(state->at.update->workflow,
+                           evd_uuid_is_nil(request->dependent_stage) ? call->ids.stage : request->dependent_stage);
+    if (dependent == NULL || dependent->form == NULL) return;
+    state->dependent = dependent;
+    if (request->verdict.value == EVD_VERDICT_INCLUDE)
+        state->workload = evd_workload_read(call, call->caller, dependent);
+}
+
+static const struct evd_profile_summary *entry_of(const struct deciding *state) {
+    return evd_screening_find(state->at.update->study, state->decision.profile);
+}
+
+static struct evd_outcome invalid(struct evd_call *call, const struct deciding *state, const char *member,
+                                  enum evd_error_code code) {
+    return evd_invalid(call, evd_text_print(evd_call_arena(call), "%s/%s", state->pointer, member).bytes, code);
+}
+
+static bool has_room(const struct deciding *state) {
+    const struct evd_profile_summary *entry = entry_of(state);
+    if (entry->outcome == NULL)
+        return evd_summary_of(state->at.update->study)->profiles.count < EVD_LIMIT_SUMMARY_FORMS;
+    return evd_screening_vote(entry, state->decision.author) != NULL ||
+           entry->votes.count + entry->adjudicators.count < EVD_LIMIT_SUMMARY_MEMBERS;
+}
+
+static struct evd_outcome refuse_decision(struct evd_call *call, const struct deciding *state) {
+    const struct evd_study_update *update = state->at.update;
+    struct evd_slot slot = {state->at.rules, EVD_SLOT_PROFILE};
+    if (update == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_uuid_is_nil(evd_slot_scope(slot)))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This stage has no published screening profile."));
+    struct evd_outcome scopes = evd_slot_open(slot, update->workflow, update->study, evd_call_arena(call));
+    if (scopes.code == EVD_FENCED || (scopes.code != EVD_OK && !call->approved)) return scopes;
+    if (state->version == NULL) return invalid(call, state, "profileVersion", EVD_ERROR_UNKNOWN_PROFILE_VERSION);
+    if (state->version->seq < slot.rules->profile->counted_from_seq)
+        return evd_stale_number(call, "profileVersion", state->version->seq, slot.rules->profile->published_seq);
+    if (!has_room(state))
+        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
+                                    .detail =
+                                        evd_text_print(evd_call_arena(call),
+                                                       "A study can be screened under %d profiles, by %d people each.",
+                                                       EVD_LIMIT_SUMMARY_FORMS, EVD_LIMIT_SUMMARY_MEMBERS)};
+    return evd_decision_check(&state->decision, state->version->definition, state->pointer, evd_call_arena(call));
+}
+
+static struct evd_outcome refuse_vote(struct evd_call *call, const struct deciding *state,
+                                      const struct evd_decide_request *request) {
+    struct evd_outcome outcome = refuse_decision(call, state);
+    if (outcome.code != EVD_OK) return outcome;
+    const struct evd_vote *own = evd_screening_vote(entry_of(state), call->caller);
+    evd_uuid current = own == NULL ? evd_uuid_nil() : own->decision;
+    if (!evd_uuid_equal(request->base_decision, current))
+        return evd_stale_id(call, "decision", request->base_decision, current);
+    if (!evd_uuid_is_nil(request->dependent_stage) && state->dependent == NULL)
+        return invalid(call, state, "dependentStage", EVD_ERROR_NO_DEPENDENT_FORM);
+    if (evd_vote_counts(own, state->at.rules->profile)) return evd_ok();
+    return evd_admit((struct evd_slot){state->at.rules, EVD_SLOT_PROFILE}, state->at.update->study, call->caller,
+                     call->now_ms, evd_call_arena(call));
+}
+
+static void claim_dependent(struct evd_call *call, const struct deciding *state, struct evd_decision_receipt *receipt) {
+    struct evd_slot slot = {state->dependent, EVD_SLOT_FORM};
+    if (evd_slot_is_filled_by(slot, state->at.update->study, call->caller)) return;
+    enum evd_outcome_code code = evd_claim_refuse(call, slot, state->at.update, &state->workload).code;
+    receipt->dependent_claim = evd_text_from(evd_outcome_entry_of(code)->name);
+    if (code != EVD_OK) return;
+    receipt->claim = evd_claim_take(call, slot, state->at.update->study, evd_uuid_nil());
+    EVD_PUT_RECORD(call, reviewer_queue, state->workload.queue);
+}
+
+static void write_decision(struct evd_call *call, struct deciding *state) {
+    struct evd_study_update *update = state->at.update;
+    const struct evd_session_reads *session = state->session;
+    struct evd_decision_receipt receipt = {
+        .command_id = call->command_id, .stamp = call->stamp, .decision = state->decision.base.id};
+    EVD_INSERT_RECORD(call, decision, &state->decision);
+    evd_screening_apply(update->study, state->at.rules->profile, &state->decision, evd_call_arena(call));
+    evd_claim_release(update->study, state->decision.profile, call->caller, evd_call_arena(call));
+    update->decision = receipt.decision;
+    if (state->workload.queue != NULL) claim_dependent(call, state, &receipt);
+    if (session != NULL && session->admission.code == EVD_OK)
+        receipt.session = evd_save_write(call);
+    else
+        evd_study_update_write(call, update);
+    if (session != NULL && receipt.session == NULL) {
+        receipt.dependent_claim = evd_text_from(evd_outcome_entry_of(session->admission.code)->name);
+        receipt.copy = session->refused.id;
+        evd_save_keep(call);
+    }
+    receipt.study_version = update->study->base.version;
+    evd_call_receipt(call, &evd_type_decision_receipt, &receipt);
+}
+
+static void decide_read(struct evd_call *call) {
+    struct deciding *state = EVD_CALL_STATE(call, deciding);
+    *state = (struct deciding){.at = evd_stage_study_read(call), .pointer = ""};
+    read_vote(call, state, call->request);
+}
+
+static struct evd_outcome decide_refuse(struct evd_call *call) {
+    return refuse_vote(call, call->state, call->request);
+}
+
+static void decide_derive(struct evd_call *call) {
+    write_decision(call, call->state);
+}
+
+const struct evd_command evd_command_decide = {
+    EVD_STAGE_WORK("Decide", "/studies/{study}/decision", EVD_CAN_EXTRACT, decide_request, decision_receipt),
+    .scope = EVD_WRITES_STUDY,
+    .lanes = evd_lane_of_study,
+    .outcomes = EVD_OUTCOMES(EVD_ADMISSION_OUTCOMES, EVD_STALE_BASE, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = decide_read,
+    .refuse = decide_refuse,
+    .derive = decide_derive,
+};
+
+static void adjudicate_read(struct evd_call *call) {
+    const struct evd_adjudicate_request *request = call->request;
+    struct deciding *state = EVD_CALL_STATE(call, deciding);
+    *state = (struct deciding){.at = evd_stage_study_read(call), .pointer = "", .decision = DECISION_OF(request)};
+    state->decision.inputs = request->inputs;
+    read_decision(call, state);
+}
+
+static struct evd_outcome adjudicate_refuse(struct evd_call *call) {
+    const struct deciding *state = call->state;
+    struct evd_outcome refusal = refuse_decision(call, state);
+    if (refusal.code != EVD_OK) return refusal;
+    const struct evd_screening_outcome *outcome = entry_of(state)->outcome;
+    if (evd_screening_vote(entry_of(state), call->caller) != NULL)
+        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
+                           EVD_TEXT("You voted on this study, so you cannot adjudicate it."));
+    if (outcome != NULL && !evd_uuids_match(outcome->inputs, state->decision.inputs))
+        return (struct evd_outcome){.code = EVD_STALE_BASE,
+                                    .detail = EVD_TEXT("The votes have changed since you loaded them."),
+                                    .members = EVD_TEXT("\"base\":\"votes\"")};
+    if (outcome == NULL || outcome->candidate.value != EVD_SCREENING_CONFLICT)
+        return invalid(call, state, "inputs", EVD_ERROR_NO_CONFLICT);
+    if (!evd_uuid_equal(state->decision.previous, outcome->adjudication))
+        return evd_stale_id(call, "decision", state->decision.previous, outcome->adjudication);
+    return evd_ok();
+}
+
+const struct evd_command evd_command_adjudicate = {
+    EVD_STAGE_WORK("Adjudicate", "/studies/{study}/adjudication", EVD_CAN_SEE_OTHERS, adjudicate_request,
+                   decision_receipt),
+    .scope = EVD_WRITES_STUDY,
+    .lanes = evd_lane_of_study,
+    .outcomes =
+        EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_STALE_BASE, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = adjudicate_read,
+    .refuse = adjudicate_refuse,
+    .derive = decide_derive,
+};
+
+static void combined_read(struct evd_call *call) {
+    const struct evd_complete_and_decide_request *request = call->request;
+    struct deciding *state = EVD_NEW(evd_call_arena(call), struct deciding);
+    state->pointer = "/decide";
+    state->session = evd_save_read(
+        call,
+        (struct evd_save_options){.request = request->complete, .completes = true, .decides = true, .extra = state});
+    struct evd_study_update *update = state->session->update;
+    if (update == NULL || !state->session->route_is_bound) return;
+    state->at = (struct evd_stage_study){evd_workflow_stage(update->workflow, request->complete->stage), update};
+    read_vote(call, state, request->decide);
+}
+
+/* When only the form has no slot left, the decision still stands. */
+static struct evd_outcome combined_refuse(struct evd_call *call) {
+    const struct evd_complete_and_decide_request *request = call->request;
+    struct evd_outcome outcome = evd_save_refuse(call);
+    if (outcome.code != EVD_OK && outcome.code != EVD_ENOUGH_REVIEWERS && outcome.code != EVD_AT_CAPACITY)
+        return outcome;
+    return refuse_vote(call, evd_save_extra(call), request->decide);
+}
+
+static void combined_derive(struct evd_call *call) {
+    write_decision(call, evd_save_extra(call));
+}
+
+const struct evd_command evd_command_complete_and_decide = {
+    .name = "CompleteAndDecide",
+    .method = EVD_COMMAND_POST,
+    .path = "/v1/projects/{project}/studies/{study}/forms/{form}/session/complete-and-decide",
+    .needs = EVD_CAN_EXTRACT,
+    .commit = EVD_COMMIT_TXN,
+    .scope = EVD_WRITES_STUDY,
+    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
+    .request = &evd_type_complete_and_decide_request,
+    .answer = &evd_type_decision_receipt,
+    .outcomes = EVD_SESSION_OUTCOMES,
+    .lanes = evd_lane_of_study,
+    .read = combined_read,
+    .refuse = combined_refuse,
+    .derive = combined_derive,
+    .keep = evd_save_keep,
+};

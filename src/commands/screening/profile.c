@@ -1,0 +1,105 @@
+/* Screening profiles: creation, the draft, and the first publication. */
+#include "commands/screening/profile.h"
+
+#include "evidenced/domain/screening.h"
+#include "evidenced/records/keys.h"
+
+#define PROFILE_COMMAND(command_name, tail, request_type)                                                              \
+    .name = (command_name), .method = EVD_COMMAND_POST, .path = "/v1/projects/{project}/profiles" tail,                \
+    .needs = EVD_CAN_ADMINISTER, .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_DEFINITIONS,                            \
+    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = &evd_type_##request_type,                             \
+    .answer = &evd_type_record_receipt
+
+static struct evd_outcome create_refuse(struct evd_call *call) {
+    const struct evd_create_profile_request *request = call->request;
+    if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
+    return evd_profile_check(request->definition, evd_call_arena(call));
+}
+
+static void create_derive(struct evd_call *call) {
+    const struct evd_create_profile_request *request = call->request;
+    struct evd_profile profile = {.base.id = evd_made_id("profile", call->ids.project, call->command_id, 0),
+                                  .name = request->name,
+                                  .agreement = request->definition->agreement,
+                                  .draft = request->definition};
+    EVD_INSERT_RECORD(call, profile, &profile);
+    evd_receipt_of_record(call, &profile.base);
+}
+
+const struct evd_command evd_command_create_profile = {
+    PROFILE_COMMAND("CreateProfile", "", create_profile_request),
+    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
+    .refuse = create_refuse,
+    .derive = create_derive,
+};
+
+static void head_read(struct evd_call *call) {
+    EVD_WANT(call, PROFILE, call->ids.profile, &call->state);
+}
+
+static struct evd_outcome refuse_head(struct evd_call *call, int64_t base_version) {
+    const struct evd_profile *profile = call->state;
+    if (profile == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (profile->fence != NULL) return evd_outcome_of(EVD_FENCED);
+    if (profile->base.version != base_version)
+        return evd_stale_number(call, "profile", base_version, profile->base.version);
+    return evd_ok();
+}
+
+static struct evd_outcome edit_refuse(struct evd_call *call) {
+    const struct evd_edit_profile_request *request = call->request;
+    struct evd_outcome outcome = refuse_head(call, request->base_version);
+    return outcome.code != EVD_OK ? outcome : evd_profile_check(request->definition, evd_call_arena(call));
+}
+
+static void edit_derive(struct evd_call *call) {
+    const struct evd_edit_profile_request *request = call->request;
+    struct evd_profile *profile = EVD_CHANGE(call, profile, call->state);
+    profile->draft = request->definition;
+    EVD_REPLACE_RECORD(call, profile, profile);
+    evd_receipt_of_record(call, &profile->base);
+}
+
+const struct evd_command evd_command_edit_profile = {
+    PROFILE_COMMAND("EditProfile", "/{profile}/draft", edit_profile_request),
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STALE_BASE, EVD_VALIDATION_FAILED),
+    .read = head_read,
+    .refuse = edit_refuse,
+    .derive = edit_derive,
+};
+
+evd_uuid evd_profile_publish(struct evd_call *call, struct evd_profile *profile) {
+    struct evd_profile_version version = {.profile = profile->base.id,
+                                          .seq = ++profile->published_seq,
+                                          .definition = profile->draft,
+                                          .published_by = call->caller,
+                                          .published_at = call->now_ms};
+    version.base.id = evd_profile_version_id(profile, version.seq);
+    profile->agreement = profile->draft->agreement;
+    profile->draft = NULL;
+    EVD_INSERT_RECORD(call, profile_version, &version);
+    EVD_REPLACE_RECORD(call, profile, profile);
+    return version.base.id;
+}
+
+static struct evd_outcome publish_refuse(struct evd_call *call) {
+    const struct evd_publish_profile_request *request = call->request;
+    const struct evd_profile *profile = call->state;
+    struct evd_outcome outcome = refuse_head(call, request->base_version);
+    if (outcome.code != EVD_OK || profile->published_seq == 0) return outcome;
+    return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This profile already has its first version."));
+}
+
+static void publish_derive(struct evd_call *call) {
+    struct evd_profile *profile = EVD_CHANGE(call, profile, call->state);
+    (void)evd_profile_publish(call, profile);
+    evd_receipt_of_record(call, &profile->base);
+}
+
+const struct evd_command evd_command_publish_profile = {
+    PROFILE_COMMAND("PublishProfile", "/{profile}/publications", publish_profile_request),
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STALE_BASE),
+    .read = head_read,
+    .refuse = publish_refuse,
+    .derive = publish_derive,
+};

@@ -1,0 +1,199 @@
+#include "evidenced/domain/admission.h"
+
+#include "evidenced/domain/capacity.h"
+#include "evidenced/domain/claim.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/list.h"
+
+const struct evd_stage_rules *evd_workflow_stage(const struct evd_workflow *workflow, evd_uuid stage) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(workflow->stages[i].stage->base.id, stage)) return &workflow->stages[i];
+    return NULL;
+}
+
+evd_uuid evd_slot_scope(struct evd_slot slot) {
+    const struct evd_form *form = slot.rules->form;
+    const struct evd_profile *profile = slot.rules->profile;
+    if (slot.kind == EVD_SLOT_FORM) return form != NULL && form->published_seq > 0 ? form->base.id : evd_uuid_nil();
+    return profile != NULL && profile->published_seq > 0 ? profile->base.id : evd_uuid_nil();
+}
+
+bool evd_slot_is_filled_by(struct evd_slot slot, const struct evd_study *study, evd_uuid reviewer) {
+    evd_uuid scope = evd_slot_scope(slot);
+    if (slot.kind == EVD_SLOT_PROFILE)
+        return evd_vote_counts(evd_screening_vote(evd_screening_find(study, scope), reviewer), slot.rules->profile);
+    const struct evd_form_summary *entry = evd_summary_find(study->summary, scope);
+    for (size_t i = 0; entry != NULL && i < entry->members.count; i++)
+        if (evd_uuid_equal(entry->members.items[i].reviewer, reviewer))
+            return entry->members.items[i].state.value != EVD_SESSION_WITHDRAWN;
+    return false;
+}
+
+static struct evd_uuids reviewers_in(evd_uuid stage, const struct evd_stage_reviewer *pairs, size_t count,
+                                     struct evd_arena *arena) {
+    struct evd_uuids reviewers = {count == 0 ? NULL : EVD_NEW_ARRAY(arena, evd_uuid, count), 0};
+    for (size_t i = 0; i < count; i++)
+        if (evd_uuid_equal(pairs[i].stage, stage)) reviewers.items[reviewers.count++] = pairs[i].reviewer;
+    return reviewers;
+}
+
+struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    return reviewers_in(stage, summary->grants.items, summary->grants.count, arena);
+}
+
+static bool is_batched(const struct evd_stage_rules *rules) {
+    return rules->pool != NULL && rules->pool->batch_seq > 0;
+}
+
+static bool is_open_to_all(const struct evd_stage_rules *rules, const struct evd_study *study) {
+    return !is_batched(rules) || evd_uuids_contain(study->open_in, rules->stage->base.id);
+}
+
+static bool is_unlocked(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
+    return evd_uuid_is_nil(rules->settings->requires_include) || evd_screening_includes(study, rules->required, arena);
+}
+
+bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
+    return study->removed == NULL && is_unlocked(rules, study, arena) &&
+           (is_open_to_all(rules, study) || evd_stage_grantees(study, rules->stage->base.id, arena).count > 0);
+}
+
+struct evd_outcome evd_slot_open(struct evd_slot slot, const struct evd_workflow *workflow,
+                                 const struct evd_study *study, struct evd_arena *arena) {
+    evd_uuid scope = evd_slot_scope(slot);
+    bool fenced = (slot.kind == EVD_SLOT_FORM ? slot.rules->form->fence : slot.rules->profile->fence) != NULL;
+    bool completed = false;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        bool completing = rules->stage->status.value == EVD_STAGE_STATUS_COMPLETING;
+        /* A decision could add a study to a dependent stage while its completion is being verified. */
+        fenced |= completing && evd_uuid_equal(rules->settings->requires_include, scope);
+        if (!evd_uuid_equal(evd_slot_scope((struct evd_slot){rules, slot.kind}), scope)) continue;
+        fenced |= completing || rules->stage->fence != NULL;
+        completed |= rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED &&
+                     (rules == slot.rules || (study != NULL && evd_stage_holds(rules, study, arena)));
+    }
+    if (fenced) return evd_outcome_of(EVD_FENCED);
+    return evd_outcome_of(completed ? EVD_STAGE_COMPLETED : EVD_OK);
+}
+
+struct occupancy {
+    enum evd_outcome_code full; /* by saved work alone: EVD_OK, EnoughReviewers or AtCapacity */
+    int64_t unfilled, claims, first_expiry;
+};
+
+static struct occupancy occupancy_of(struct evd_slot slot, const struct evd_study *study, struct evd_arena *arena) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct occupancy occupancy = {.first_expiry = INT64_MAX};
+    evd_uuid scope = evd_slot_scope(slot);
+    if (slot.kind == EVD_SLOT_FORM) {
+        const struct evd_form_summary *entry = evd_summary_find(summary, scope);
+        const struct evd_capacity *capacity = slot.rules->form->capacity;
+        occupancy.full = evd_capacity_admit(entry, capacity, evd_uuid_nil()).code;
+        occupancy.unfilled =
+            (capacity->cap == 0 ? capacity->target : capacity->cap) - (entry == NULL ? 0 : entry->places);
+    } else {
+        const struct evd_screening_outcome *outcome =
+            evd_screening_evaluate(evd_screening_find(study, scope), slot.rules->profile, arena);
+        occupancy.unfilled = outcome->needed - outcome->includes - outcome->excludes;
+        occupancy.full = occupancy.unfilled > 0 ? EVD_OK : EVD_ENOUGH_REVIEWERS;
+    }
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        if (!evd_uuid_equal(claim->scope, scope)) continue;
+        occupancy.claims++;
+        if (claim->expires_at < occupancy.first_expiry) occupancy.first_expiry = claim->expires_at;
+    }
+    return occupancy;
+}
+
+struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study, evd_uuid reviewer, int64_t now_ms,
+                             struct evd_arena *arena) {
+    const struct evd_stage_rules *rules = slot.rules;
+    evd_uuid scope = evd_slot_scope(slot);
+    bool claimed = evd_claim_find(study, scope, reviewer) != NULL;
+    if (slot.kind == EVD_SLOT_FORM && now_ms < rules->form->paused_until && !claimed)
+        return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
+    if (!is_unlocked(rules, study, arena)) return evd_outcome_of(EVD_STEP_LOCKED);
+    if (!claimed && !is_open_to_all(rules, study) &&
+        !evd_uuids_contain(evd_stage_grantees(study, rules->stage->base.id, arena), reviewer))
+        return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This study is not in an open batch or granted to you."));
+    if (evd_uuids_contain(evd_screening_find(study, scope)->adjudicators, reviewer))
+        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY, EVD_TEXT("You adjudicated this study, so you cannot vote."));
+    struct occupancy occupancy = occupancy_of(slot, study, arena);
+    if (occupancy.full == EVD_ENOUGH_REVIEWERS)
+        return (struct evd_outcome){.code = occupancy.full, .detail = EVD_TEXT("This study now has enough reviewers.")};
+    /* After a cap was lowered there can be more claims than slots. The first holder to save wins. */
+    if (occupancy.full == EVD_OK && (claimed || occupancy.claims < occupancy.unfilled)) return evd_ok();
+    return (struct evd_outcome){.code = EVD_AT_CAPACITY,
+                                .detail = EVD_TEXT("Other reviewers hold all slots on this study.")};
+}
+
+static struct evd_uuids past_reviewers(struct evd_slot slot, const struct evd_study *study, struct evd_arena *arena) {
+    const struct evd_form_summary *form = evd_summary_find(study->summary, evd_slot_scope(slot));
+    const struct evd_profile_summary *screening = evd_screening_find(study, evd_slot_scope(slot));
+    size_t members = form == NULL ? 0 : form->members.count;
+    struct evd_uuids reviewers = {
+        EVD_NEW_ARRAY(arena, evd_uuid, members + screening->votes.count + screening->adjudicators.count), 0};
+    for (size_t i = 0; i < members; i++)
+        reviewers.items[reviewers.count++] = form->members.items[i].reviewer;
+    for (size_t i = 0; i < screening->adjudicators.count; i++)
+        reviewers.items[reviewers.count++] = screening->adjudicators.items[i];
+    for (size_t i = 0; i < screening->votes.count; i++)
+        if (evd_vote_counts(&screening->votes.items[i], slot.rules->profile))
+            reviewers.items[reviewers.count++] = screening->votes.items[i].reviewer;
+    return reviewers;
+}
+
+evd_uuid evd_pool_entry_id(evd_uuid stage, evd_uuid study) {
+    const struct evd_text parts[] = {evd_uuid_part(&stage), evd_uuid_part(&study)};
+    return evd_uuid_derive("poolEntry", parts, 2);
+}
+
+struct evd_pool_entry *evd_pool_entry_of(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                         struct evd_arena *arena) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct evd_pool_entry *entry = EVD_NEW(arena, struct evd_pool_entry);
+    entry->stage = rules->stage->base.id;
+    entry->study = study->base.id;
+    entry->base.id = evd_pool_entry_id(entry->stage, entry->study);
+    bool screened = rules->profile == NULL || evd_screening_includes(study, rules->profile, arena);
+    struct evd_slot slot = {rules, screened ? EVD_SLOT_FORM : EVD_SLOT_PROFILE};
+    if (evd_uuid_is_nil(evd_slot_scope(slot)) || !evd_stage_holds(rules, study, arena)) return entry;
+    struct occupancy occupancy = occupancy_of(slot, study, arena);
+    if (occupancy.full == EVD_ENOUGH_REVIEWERS) return entry;
+    entry->random_key = study->random_key;
+    entry->kind = evd_name_of(slot.kind);
+    if (occupancy.claims >= occupancy.unfilled)
+        entry->open_at = occupancy.full == EVD_OK ? occupancy.first_expiry : INT64_MAX;
+    entry->reviewers = past_reviewers(slot, study, arena);
+    entry->skipped_by = reviewers_in(entry->stage, summary->skips.items, summary->skips.count, arena);
+    if (!is_open_to_all(rules, study)) entry->only_for = evd_stage_grantees(study, entry->stage, arena);
+    return entry;
+}
+
+bool evd_pool_entry_matches(const struct evd_pool_entry *stored, const struct evd_pool_entry *derived) {
+    if (stored == NULL) return derived->random_key == 0;
+    return stored->random_key == derived->random_key && stored->kind.value == derived->kind.value &&
+           stored->open_at == derived->open_at && evd_uuids_match(derived->reviewers, stored->reviewers) &&
+           evd_uuids_match(derived->skipped_by, stored->skipped_by) &&
+           evd_uuids_match(derived->only_for, stored->only_for);
+}
+
+evd_uuid evd_pool_fingerprint(const struct evd_stage_rules *rules) {
+    const struct evd_form *form = rules->form;
+    const int64_t numbers[] = {rules->settings->seq,
+                               is_batched(rules),
+                               form == NULL ? 0 : form->published_seq,
+                               form == NULL ? 0 : form->binding_seq,
+                               form == NULL ? 0 : form->policy_generation,
+                               rules->profile == NULL ? 0 : rules->profile->base.version,
+                               rules->required == NULL ? 0 : rules->required->base.version};
+    return evd_uuid_derive("pool", &(struct evd_text){(const char *)numbers, sizeof numbers}, 1);
+}
+
+bool evd_pool_is_filled(const struct evd_stage_rules *rules) {
+    return evd_pool_is_indexed(rules) && evd_uuid_equal(rules->pool->filled_under, evd_pool_fingerprint(rules));
+}

@@ -1,0 +1,171 @@
+#include "evidenced/domain/screening.h"
+
+#include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+
+evd_uuid evd_profile_version_id(const struct evd_profile *profile, int64_t seq) {
+    return evd_made_id("profileVersion", profile->base.project_id, profile->base.id, (uint64_t)seq);
+}
+
+const struct evd_profile_summary *evd_screening_find(const struct evd_study *study, evd_uuid profile) {
+    static const struct evd_profile_summary none;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        if (evd_uuid_equal(summary->profiles.items[i].profile, profile)) return &summary->profiles.items[i];
+    return &none;
+}
+
+const struct evd_vote *evd_screening_vote(const struct evd_profile_summary *entry, evd_uuid reviewer) {
+    for (size_t i = 0; i < entry->votes.count; i++)
+        if (evd_uuid_equal(entry->votes.items[i].reviewer, reviewer)) return &entry->votes.items[i];
+    return NULL;
+}
+
+bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile) {
+    return vote != NULL && vote->profile_seq >= profile->counted_from_seq;
+}
+
+static int64_t votes_needed(const struct evd_agreement *agreement, const struct evd_screening_outcome *tally) {
+    if (agreement->mode.value == EVD_AGREEMENT_SINGLE) return 1;
+    if (agreement->mode.value == EVD_AGREEMENT_MAJORITY) return agreement->reviewers;
+    bool disagree = tally->includes > 0 && tally->excludes > 0;
+    return agreement->mode.value == EVD_AGREEMENT_TIE_BREAK && disagree ? 3 : 2;
+}
+
+static enum evd_screening_result candidate_of(int mode, const struct evd_screening_outcome *tally) {
+    bool by_majority = mode == EVD_AGREEMENT_TIE_BREAK || mode == EVD_AGREEMENT_MAJORITY;
+    if (tally->includes + tally->excludes < tally->needed) return EVD_SCREENING_PENDING;
+    if (by_majority ? tally->includes == tally->excludes : tally->includes > 0 && tally->excludes > 0)
+        return EVD_SCREENING_CONFLICT;
+    return tally->includes > tally->excludes ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
+}
+
+struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_summary *entry,
+                                                     const struct evd_profile *profile, struct evd_arena *arena) {
+    struct evd_screening_outcome *outcome = EVD_NEW(arena, struct evd_screening_outcome);
+    outcome->profile_seq = profile->published_seq;
+    outcome->inputs.items = EVD_NEW_ARRAY(arena, evd_uuid, entry->votes.count);
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        const struct evd_vote *vote = &entry->votes.items[i];
+        if (!evd_vote_counts(vote, profile)) continue;
+        outcome->inputs.items[outcome->inputs.count++] = vote->decision;
+        outcome->includes += vote->verdict.value == EVD_VERDICT_INCLUDE;
+        outcome->excludes += vote->verdict.value == EVD_VERDICT_EXCLUDE;
+    }
+    evd_uuids_sort(outcome->inputs);
+    outcome->needed = votes_needed(profile->agreement, outcome);
+    outcome->final = outcome->candidate = evd_name_of(candidate_of(profile->agreement->mode.value, outcome));
+    if (outcome->candidate.value == EVD_SCREENING_CONFLICT && entry->adjudication != NULL &&
+        evd_uuids_match(outcome->inputs, entry->adjudicated_inputs)) {
+        bool included = entry->adjudication->verdict.value == EVD_VERDICT_INCLUDE;
+        outcome->final = evd_name_of(included ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED);
+        outcome->adjudication = entry->adjudication->decision;
+    }
+    return outcome;
+}
+
+bool evd_screening_is_current(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    size_t counted = 0;
+    for (size_t i = 0; i < entry->votes.count; i++)
+        counted += evd_vote_counts(&entry->votes.items[i], profile);
+    return entry->outcome == NULL ||
+           (entry->outcome->profile_seq == profile->published_seq && entry->outcome->inputs.count == counted);
+}
+
+bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {
+    if (profile == NULL) return false;
+    const struct evd_profile_summary *entry = evd_screening_find(study, profile->base.id);
+    return evd_screening_evaluate(entry, profile, arena)->final.value == EVD_SCREENING_INCLUDED;
+}
+
+static void add_decision(struct evd_profile_summary *entry, const struct evd_decision *decision,
+                         struct evd_arena *arena) {
+    struct evd_vote vote = {.reviewer = decision->author,
+                            .decision = decision->base.id,
+                            .verdict = decision->verdict,
+                            .reason = decision->reason,
+                            .profile_seq = decision->profile_seq};
+    if (decision->inputs.count == 0) {
+        EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), &vote);
+        return;
+    }
+    entry->adjudication = evd_arena_copy(arena, &vote, sizeof vote);
+    entry->adjudicated_inputs = decision->inputs;
+    if (!evd_uuids_contain(entry->adjudicators, vote.reviewer))
+        EVD_LIST_PUT(arena, entry->adjudicators, NULL, &vote.reviewer);
+}
+
+void evd_screening_apply(struct evd_study *study, const struct evd_profile *profile,
+                         const struct evd_decision *decision, struct evd_arena *arena) {
+    const struct evd_profile_summary *before = evd_screening_find(study, profile->base.id);
+    struct evd_profile_summary entry = *before;
+    entry.profile = profile->base.id;
+    if (decision != NULL) add_decision(&entry, decision, arena);
+    entry.outcome = evd_screening_evaluate(&entry, profile, arena);
+    entry.conflict_in = entry.outcome->final.value == EVD_SCREENING_CONFLICT ? entry.profile : evd_uuid_nil();
+    struct evd_canonical_summary *summary = evd_summary_change(study, arena);
+    EVD_LIST_PUT(arena, summary->profiles, before->outcome == NULL ? NULL : before, &entry);
+}
+
+static const struct evd_exclusion_reason *reason_of(const struct evd_profile_definition *definition,
+                                                    struct evd_text id) {
+    for (size_t i = 0; i < definition->reasons.count; i++)
+        if (evd_text_equal(definition->reasons.items[i].id, id)) return &definition->reasons.items[i];
+    return NULL;
+}
+
+static const struct evd_question_option *sub_reason_of(const struct evd_exclusion_reason *reason, struct evd_text id) {
+    for (size_t i = 0; reason != NULL && i < reason->sub_reasons.count; i++)
+        if (evd_text_equal(reason->sub_reasons.items[i].id, id)) return &reason->sub_reasons.items[i];
+    return NULL;
+}
+
+static void note(struct evd_errors *errors, const char *pointer, const char *member, enum evd_error_code code) {
+    (void)evd_errors_note(errors, evd_text_print(errors->arena, "%s/%s", pointer, member), code);
+}
+
+static void check_option(struct evd_errors *errors, const char *pointer, struct evd_question_option option,
+                         bool repeated) {
+    if (evd_text_trim(option.id).size_bytes == 0) note(errors, pointer, "id", EVD_ERROR_EMPTY);
+    if (repeated) note(errors, pointer, "id", EVD_ERROR_DUPLICATE_ID);
+    if (evd_text_trim(option.label).size_bytes == 0) note(errors, pointer, "label", EVD_ERROR_BLANK_LABEL);
+}
+
+struct evd_outcome evd_profile_check(const struct evd_profile_definition *definition, struct evd_arena *arena) {
+    struct evd_errors *errors = EVD_NEW(arena, struct evd_errors);
+    evd_errors_init(errors, arena);
+    if ((definition->agreement->mode.value == EVD_AGREEMENT_MAJORITY) != (definition->agreement->reviewers != 0))
+        note(errors, "/definition", "agreement/reviewers", EVD_ERROR_REVIEWER_COUNT);
+    if (definition->reason_required && definition->reasons.count == 0)
+        note(errors, "/definition", "exclusionReasons", EVD_ERROR_EMPTY);
+    for (size_t i = 0; i < definition->reasons.count; i++) {
+        const struct evd_exclusion_reason *reason = &definition->reasons.items[i];
+        const char *pointer = evd_text_print(arena, "/definition/exclusionReasons/%zu", i).bytes;
+        check_option(errors, pointer, (struct evd_question_option){.id = reason->id, .label = reason->label},
+                     reason_of(definition, reason->id) != reason);
+        for (size_t at = 0; at < reason->sub_reasons.count; at++) {
+            const struct evd_question_option *option = &reason->sub_reasons.items[at];
+            check_option(errors, evd_text_print(arena, "%s/subReasons/%zu", pointer, at).bytes, *option,
+                         sub_reason_of(reason, option->id) != option);
+        }
+    }
+    return evd_errors_outcome(errors);
+}
+
+struct evd_outcome evd_decision_check(const struct evd_decision *decision,
+                                      const struct evd_profile_definition *definition, const char *pointer,
+                                      struct evd_arena *arena) {
+    struct evd_errors *errors = EVD_NEW(arena, struct evd_errors);
+    const struct evd_exclusion_reason *reason = reason_of(definition, decision->reason);
+    bool given = decision->reason.size_bytes > 0, excludes = decision->verdict.value == EVD_VERDICT_EXCLUDE;
+    evd_errors_init(errors, arena);
+    if (given && !excludes) note(errors, pointer, "reason", EVD_ERROR_REASON_NOT_ALLOWED);
+    if (given && excludes && reason == NULL) note(errors, pointer, "reason", EVD_ERROR_UNKNOWN_REASON);
+    if (!given && excludes && definition->reason_required) note(errors, pointer, "reason", EVD_ERROR_REASON_REQUIRED);
+    for (size_t i = 0; i < decision->sub_reasons.count; i++)
+        if (sub_reason_of(reason, decision->sub_reasons.items[i]) == NULL)
+            note(errors, pointer, evd_text_print(arena, "subReasons/%zu", i).bytes, EVD_ERROR_UNKNOWN_REASON);
+    return evd_errors_outcome(errors);
+}
