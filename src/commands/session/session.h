@@ -107,7 +107,7 @@ struct evd_session_outcome {
     const struct evd_exposed *exposed;
 };
 
-/** Write version, pin map, session head, draft, study; render the receipt and return it. */
+/** Write version, pin map, session head, draft, study; return the receipt, rendered if it is the command's own. */
 struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
                                               const struct evd_session_outcome *outcome,
                                               const struct evd_changed_answer *changed, size_t changed_count);

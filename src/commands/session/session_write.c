@@ -113,7 +113,7 @@ static void answer(struct evd_call *call, struct evd_session_receipt *receipt, c
         row->path.count = changed[i].asked->path.count;
         row->revision = changed[i].pinned;
     }
-    evd_call_receipt(call, &evd_type_session_receipt, receipt);
+    if (call->command->answer == &evd_type_session_receipt) evd_call_receipt(call, call->command->answer, receipt);
 }
 
 struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
