@@ -307,11 +307,11 @@ enums:
   operation_phase: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`: adding studies; `undoing`: taking them away; `draining`: waiting for commands in flight; `verifying`: checking that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and still trying; `settled`: over."
   operation_status: "`running`, `succeeded`, or `refused`: nothing of it holds but what `stayed`."
   draft_event_kind: "What was done to a draft besides typing: taken over by another tab, emptied, released by an administrator; a kept copy adopted or thrown away."
-  exposure_class: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`); something (`informed`); it was not always said (`unknown`)."
+  exposure_class: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`); something (`informed`); it was not always said, or their role let them read a colleague's answers (`unknown`)."
   integrity_check: "What was looked at: index entries against records (`index`; such a finding skips the other checks), published definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers (`identity`), what a study says of its sessions (`summary`), a session and its newest version (`session`), its draft (`draft`), a version and the one before (`version`), the command that made it (`ledger`), its answers (`pins`, `revision`, `head`), the order of it all (`stamp`), what reviewers were shown (`exposure`), imports (`operation`)."
-  copy_reason: "Why a copy was kept: another tab held the draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else (`sequence`), the content had changed (`precondition`), a Save or an adopted copy said nothing of it or something else (`leftOut`)."
+  copy_reason: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else (`sequence`), the content had changed (`precondition`), a Save or an adopted copy said nothing of it or something else (`leftOut`)."
   copy_state: What became of a copy.
-  pool_state: "Where a study stands in a stage's pool: nobody has saved (`untouched`), somebody has (`inProgress`), the target is met (`ready`)."
+  pool_state: "Where a study stands in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some (`inProgress`), the target is met (`ready`)."
   question_kind: How a question is answered.
   role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` and `observer` read. A person may have several."
   row_result: What became of a row.
@@ -341,6 +341,9 @@ outcomes:
 
       - `session`: the session has a newer version than `baseVersion` (Save, Complete, Fix, Upgrade, Withdraw).
       - `answers`: an answer that another form of the same author shares was changed there; `answers` has both values.
+      - `decision`, `votes`: the caller's vote, the adjudication or the adjudicated votes changed (Decide, Adjudicate).
+      - `profile`, `profileVersion`: the profile changed, or votes under that version no longer count.
+      - `batchPlan`: another batch was opened (OpenBatch).
       - `formVersion`: another version of the form was published since the person looked (Upgrade).
       - `draft`: the stored draft is not the one the command declares, or `draft` is null while something is typed that
         nobody holds any more.
@@ -353,7 +356,7 @@ outcomes:
       Keep what was typed. Load what is current, show both, let the person decide, then send a new request with the new
       base and a new `Idempotency-Key`. Never put the current base in without asking: that overwrites somebody's work.
     members:
-      base: {type: string, enum: [session, answers, formVersion, draft, draftSequence, draftLease, form, metadata], description: Which base moved.}
+      base: {type: string, enum: [session, decision, votes, profile, profileVersion, batchPlan, answers, formVersion, draft, draftSequence, draftLease, form, metadata], description: Which base moved.}
       declared: {type: [string, integer, "null"], description: "The base the request declared: an id, for `form`, `formVersion` and `metadata` a number. Null: none."}
       current: {type: [string, integer, "null"], description: "The base as it is now. Null: there is none."}
       answers:
@@ -397,10 +400,14 @@ outcomes:
       - `notYetAvailable`: this version of the service cannot do it yet, for example a second publication.
       - `writerFloor`: a newer version of the service wrote records this one does not fully know; it will not write over them.
         Or an older version is still at work beside this one while the service is updated; that passes, and `detail` says so.
-      - `ownership`, `enrolment`, `admission`, `statisticsMode`, `notAssigned`, `reviewedTheStudy`: kept for what is to come.
+      - `admission`: the stage has nothing published, or the reviewer has too many unfinished studies.
+      - `notAssigned`: the study is outside the open batches.
+      - `reviewedTheStudy`: the caller's own work on the study rules this out.
+      - `ownership`, `enrolment`, `statisticsMode`: kept for what is to come.
     do: Show `detail`. Sending it again gives the same answer until roles, definitions or the service change.
     members:
       reason: {$ref: "#/components/schemas/RefusalReason"}
+      copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     required: [reason]
     example: {reason: permission}
     detail: Your roles in this project do not allow this.
@@ -464,22 +471,30 @@ outcomes:
     required: [copyId, current, etag]
     example: {copyId: 0f1e2d3c-4b5a-8697-8879-6a5b4c3d2e1f, current: d4e5f607-1829-8a3b-84d5-e6f708192a3b, etag: 9, writeSeq: 6, leaseGeneration: 1, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   AtCapacity:
+    members:
+      copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     means: All places on this study are taken right now. One may become free.
-    when: A first Save, or one after Withdraw, with as many places taken as the form's `cap`.
+    when: A claim, first Save or first vote, when saved work and other reviewers' claims hold every slot.
     do: Keep the draft, offer another study. The same request may succeed once somebody withdraws.
   EnoughReviewers:
+    members:
+      copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     means: This study has all the reviewers it needs.
-    when: A first Save, or one after Withdraw, with as many completed reviewers as the form's `target`.
+    when: A claim, first Save or first vote, when the form's `target` is met or the profile has its votes.
     do: Keep the draft, offer another study.
   TaskHeld:
     means: Somebody else is working on this task.
     when: Another reconciler or query reviewer holds the task.
     do: Offer another task.
   StepLocked:
+    members:
+      copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     means: This study is not so far yet.
     when: The step this one depends on has not included the study.
     do: Offer another study.
   StageCompleted:
+    members:
+      copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     means: This stage is closed. What was typed is kept.
     when: The command's stage is Completed, or one that shares the form and has the study in its pool.
     do: Show `detail`. The change needs a change request.

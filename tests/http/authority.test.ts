@@ -74,6 +74,10 @@ const rights: [Role[], string[]][] = [
     'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory',
     'getSession', 'listSessionVersions', 'getSessionVersion', 'getSessionChanges', 'getSessionById', 'listSessionVersionsById', 'getSessionVersionById', 'getSessionChangesById',
   ]],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
+  [['reviewer'], ['nextStudy', 'claimStudy', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'completeAndDecide', 'duplicateUnit']],
+  [['admin', 'reconciler'], ['listClaims', 'listConflicts', 'listOutcomes', 'adjudicate']],
+  [['admin'], ['releaseClaim', 'openBatch', 'listPoolEvents', 'createProfile', 'editProfile', 'publishProfile']],
   [['reviewer'], [
     'save', 'complete', 'withdraw', 'fix', 'upgrade', 'recordExposures', 'getDraft', 'putDraft', 'patchDraft', 'discardDraft', 'renewDraftLease', 'takeOverDraft',
     'listDraftCopies', 'getDraftCopy', 'adoptDraftCopy', 'discardDraftCopy',

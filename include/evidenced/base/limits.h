@@ -73,6 +73,11 @@
 #define EVD_LIMIT_FINDINGS          1000    /* shown of one verification; the count is always whole */
 #define EVD_LIMIT_VALIDATION_ERRORS 1000    /* reported at once; the count is always whole */
 
+/* Claims. */
+#define EVD_LIMIT_CLAIM_PAGES     16
+#define EVD_LIMIT_STUDY_CLAIMS    400
+#define EVD_LIMIT_REVIEWER_CLAIMS 100 /* studies in a project; a quarter of that in one stage */
+
 /* Files of references. */
 #define EVD_LIMIT_IMPORT_COLUMNS      500
 #define EVD_LIMIT_IMPORT_CELL_BYTES   (1 * EVD_MIB) /* of a column nobody reads; a field's own bound is smaller */

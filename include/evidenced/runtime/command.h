@@ -45,6 +45,7 @@ enum evd_media {
 enum evd_write_scope {
     EVD_WRITES_NOTHING,
     EVD_WRITES_STUDY,       /* evidence: it writes its Study, and no project, form or stage record */
+    EVD_WRITES_CLAIMS,      /* as STUDY, but it leaves the Study alone when no claim changes */
     EVD_WRITES_DRAFTS,      /* drafts, their copies and a session's head without a version; never a Study */
     EVD_WRITES_EXPOSURES,   /* exposures: decided on what never changes, each once by its key; never a Study */
     EVD_WRITES_OPERATION,   /* an operation, its batches and the studies they bring; a lane's Study if it has one */

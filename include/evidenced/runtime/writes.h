@@ -31,6 +31,10 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
 #define EVD_DELETE_RECORD(call, T, pointer)  evd_writes_delete((call), &evd_type_##T, &(pointer)->base)
 #define EVD_REPLACE_RECORD(call, T, pointer) evd_writes_replace((call), &evd_type_##T, &(pointer)->base)
 
+/** Insert a record whose version is 0; replace any other. */
+#define EVD_PUT_RECORD(call, T, pointer)                                                                               \
+    ((pointer)->base.version == 0 ? EVD_INSERT_RECORD(call, T, pointer) : EVD_REPLACE_RECORD(call, T, pointer))
+
 /** A copy of a record that was read, to be changed and replaced. Shallow: lists still belong to what was read. */
 #define EVD_CHANGE(call, T, pointer)                                                                                   \
     ((struct evd_##T *)evd_arena_copy(evd_call_arena(call), (pointer), sizeof(struct evd_##T)))

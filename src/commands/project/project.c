@@ -1,6 +1,7 @@
 /*
  * Projects and who works in them.
  */
+#include "commands/claim/claim.h"
 #include "commands/support.h"
 #include "evidenced/records/keys.h"
 
@@ -86,6 +87,7 @@ struct set_member {
     const struct evd_own_project *own; /* the person's, of this project */
     const struct evd_membership *const *members;
     size_t member_count;
+    const struct evd_revocation *revocation;
 };
 
 static void set_read(struct evd_call *call) {
@@ -97,6 +99,7 @@ static void set_read(struct evd_call *call) {
     evd_reader_fetch(call);
     struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
     evd_reader_scan(call, &scan, &state->members, &state->member_count);
+    state->revocation = evd_revocation_read(call, state->before, request->roles);
 }
 
 static bool other_admin_remains(const struct set_member *state, evd_uuid changed) {
@@ -160,6 +163,7 @@ static void set_derive(struct evd_call *call) {
     }
     call->takes_nothing_away = state->before == NULL; /* else an earlier change may still be awaited */
     write_own_project(call, state, membership);
+    evd_revocation_write(call, state->revocation);
     EVD_REPLACE_RECORD(call, project, EVD_CHANGE(call, project, state->project));
     evd_receipt_of_record(call, &membership->base);
 }
