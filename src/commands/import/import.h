@@ -28,19 +28,13 @@ extern const struct evd_command evd_command_take_back_batch;
 extern const struct evd_command evd_command_await_attempts; /* writes nothing */
 extern const struct evd_command evd_command_check_taken_back;
 
-/* What judging found of one row. */
-struct evd_row_finding {
-    evd_uuid study; /* matched, and stored; nil otherwise */
-    enum evd_row_result result;
-    enum evd_error_code code; /* refused: why */
-};
-
 /* What an import remembers while it is judged: nothing is written until all of it was. In the driven's arena. */
 struct evd_import_memory {
-    struct evd_taken_identifiers taken;
-    struct evd_row_finding **findings; /* of each batch, EVD_LIMIT_IMPORT_BATCH rows; NULL: not judged yet */
-    uint64_t judged;                   /* batches, from the first on */
-    int64_t refused;
+    struct evd_matcher matcher;
+    struct evd_match **findings; /* by batch and row */
+    uint64_t judged;             /* batches, from the first on */
+    size_t refused;
+    bool is_partial; /* memory ran out in the middle of a batch: start again */
 };
 
 /* What a step on one batch reads. */
@@ -62,5 +56,30 @@ void evd_step_write(struct evd_call *call, const struct evd_batch_reads *reads, 
 /** The operation is at its end, with this status. */
 void evd_operation_settle(const struct evd_call *call, struct evd_operation *operation,
                           enum evd_operation_status status);
+
+/** The key of a row's citation, and of its study if it adds one. */
+evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
+                           const struct evd_import_row *row);
+
+/** A changeable copy of the batch for the report, without the records' content. */
+struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct evd_import_batch *batch);
+
+/* Reversing one applied batch. */
+struct evd_batch_undo {
+    const struct evd_import_batch *batch;
+    const struct evd_citation **matches; /* by row; NULL: none to delete */
+    struct evd_undone_study *studies;
+    struct evd_uuid_map by_id;
+    struct evd_identities identities;
+};
+
+void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch);
+void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo);
+
+/** After writing: mark a copy of a row as removed or stayed. False, and no change, when it is neither. */
+bool evd_batch_undo_report(const struct evd_batch_undo *undo, struct evd_import_row *row);
+
+/** Has anybody a session on the study? One scan. */
+bool evd_study_has_session(struct evd_call *call, evd_uuid study);
 
 #endif

@@ -12,6 +12,22 @@ void evd_batch_read(struct evd_call *call, struct evd_batch_reads *reads, evd_uu
     evd_reader_fetch(call);
 }
 
+evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
+                           const struct evd_import_row *row) {
+    return evd_made_id("study", call->ids.project, batch->operation, (uint64_t)row->place);
+}
+
+struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct evd_import_batch *batch) {
+    struct evd_import_batch *results = EVD_CHANGE(call, import_batch, batch);
+    results->rows.items =
+        evd_arena_copy(evd_call_arena(call), batch->rows.items, batch->rows.count * sizeof *batch->rows.items);
+    for (size_t i = 0; i < results->rows.count; i++) {
+        results->rows.items[i].given = NULL;
+        results->rows.items[i].labels.count = 0;
+    }
+    return results;
+}
+
 struct evd_outcome evd_batch_refuse(const struct evd_call *call, const struct evd_batch_reads *reads) {
     struct evd_outcome moved = evd_step_refuse_moved(call, reads->operation);
     if (moved.code != EVD_OK) return moved;

@@ -75,15 +75,14 @@ const struct evd_command evd_command_stop_undo = {
     .derive = stop_undo_derive,
 };
 
-/* What judging needs, before it begins: in the middle of it there is no room for running out of memory. */
 static struct evd_import_memory *memory_of(struct evd_driven *driven) {
-    if (driven->memory != NULL) return driven->memory;
-    const struct evd_operation_stand *stand = &driven->stand;
-    struct evd_import_memory *memory = EVD_NEW(&driven->arena, struct evd_import_memory);
-    memory->findings = EVD_NEW_ARRAY(&driven->arena, struct evd_row_finding *, (size_t)stand->batch_count);
-    for (int64_t i = 0; i < stand->batch_count; i++)
-        memory->findings[i] = EVD_NEW_ARRAY(&driven->arena, struct evd_row_finding, EVD_LIMIT_IMPORT_BATCH);
-    memory->taken = evd_taken_new(&driven->arena, (size_t)stand->row_count);
+    struct evd_import_memory *memory = driven->memory;
+    if (memory != NULL && !memory->is_partial) return memory;
+    driven->memory = NULL;
+    evd_arena_reset(&driven->arena);
+    memory = EVD_NEW(&driven->arena, struct evd_import_memory);
+    memory->findings = EVD_NEW_ARRAY(&driven->arena, struct evd_match *, (size_t)driven->stand.batch_count);
+    evd_matcher_init(&memory->matcher, &driven->arena, (size_t)driven->stand.row_count, true);
     return driven->memory = memory;
 }
 

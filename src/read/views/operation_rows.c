@@ -3,9 +3,11 @@
  */
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/keys.h"
-#include "read/support.h"
+#include "read/views/citations.h"
 
 enum { BATCHES_A_PAGE = 8 }; /* examined at most: a batch whose rows wait to be applied is large */
+
+static const struct evd_parameter warned_parameter = {.name = "warned", .kind = EVD_PARAMETER_FLAG};
 
 struct list_rows {
     const struct evd_operation *operation;
@@ -30,10 +32,12 @@ static struct evd_outcome rows_parse(struct evd_call *call) {
 
 /* Without being asked: whatever did not go as the file said. */
 static bool is_wanted(const struct evd_call *call, const struct evd_import_row *row) {
+    if (evd_call_argument(call, &warned_parameter).number == 1 && row->warnings.count == 0) return false;
     if (call->page.result.bytes != NULL)
         return row->result.value == evd_names_find(&evd_names_row_result, call->page.result);
     return row->result.value == EVD_ROW_REFUSED || row->result.value == EVD_ROW_MATCHED ||
-           row->result.value == EVD_ROW_STAYED || row->result.value == EVD_ROW_EMPTY;
+           row->result.value == EVD_ROW_STAYED || row->result.value == EVD_ROW_EMPTY ||
+           (row->result.value == EVD_ROW_ADDED && row->warnings.count > 0);
 }
 
 /* What the reader of the file said of it, or what its code says of any. */
@@ -45,14 +49,19 @@ static struct evd_text sentence_of(const struct evd_import_row *row) {
     return (struct evd_text){0};
 }
 
-static void take(struct list_rows *state, const struct evd_import_row *row) {
-    state->items[state->count++] = (struct evd_operation_row_view){.place = row->place,
-                                                                   .last_place = row->last_place,
-                                                                   .result = row->result,
-                                                                   .study = row->study,
-                                                                   .code = row->code,
-                                                                   .column = row->column,
-                                                                   .sentence = sentence_of(row)};
+static void take(struct evd_call *call, struct list_rows *state, const struct evd_import_row *row) {
+    struct evd_texts filled = evd_view_field_names(call, row->filled);
+    state->items[state->count++] =
+        (struct evd_operation_row_view){.place = row->place,
+                                        .last_place = row->last_place,
+                                        .result = row->result,
+                                        .study = row->study,
+                                        .code = row->code,
+                                        .column = row->column,
+                                        .sentence = sentence_of(row),
+                                        .title = row->title,
+                                        .warnings = {row->warnings.items, row->warnings.count},
+                                        .filled = {filled.items, filled.count}};
 }
 
 /* False: the page is full. */
@@ -61,7 +70,7 @@ static bool take_batch(struct evd_call *call, struct list_rows *state, const str
         const struct evd_import_row *row = &batch->rows.items[state->row];
         if (!is_wanted(call, row)) continue;
         if (state->count == call->page.limit) return false;
-        take(state, row);
+        take(call, state, row);
     }
     return true;
 }
@@ -111,7 +120,7 @@ static void rows_derive(struct evd_call *call) {
 const struct evd_command evd_command_list_operation_rows = {
     EVD_VIEW("ListOperationRows", "/v1/projects/{project}/operations/{operation}/rows", EVD_CAN_ADMINISTER),
     .answer = &evd_type_operation_row_page,
-    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &evd_parameter_result),
+    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &evd_parameter_result, &warned_parameter),
     .parse = rows_parse,
     .read = rows_read,
     .refuse = evd_view_refuse_missing,

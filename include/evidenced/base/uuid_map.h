@@ -1,0 +1,23 @@
+/* A hash map from UUID to pointer, in an arena. Keys must be random or hashed. */
+#ifndef EVIDENCED_BASE_UUID_MAP_H
+#define EVIDENCED_BASE_UUID_MAP_H
+
+#include "evidenced/base/arena.h"
+#include "evidenced/base/uuid.h"
+
+struct evd_uuid_map {
+    struct evd_arena *arena;
+    struct evd_uuid_map_node **buckets;
+    size_t bucket_count;
+};
+
+/** An empty map. It holds any number of entries, and slows down well beyond `expected_count`. */
+void evd_uuid_map_init(struct evd_uuid_map *map, struct evd_arena *arena, size_t expected_count);
+
+/** The value of `key`, or NULL. */
+void *evd_uuid_map_get(const struct evd_uuid_map *map, evd_uuid key);
+
+/** Add or replace an entry. Borrows `value`. */
+void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value);
+
+#endif

@@ -1,0 +1,55 @@
+/*
+ * A study's bibliographic fields, addressed by number. A set of fields is a bit mask.
+ *
+ * Citations store these masks, so a field's number never changes.
+ */
+#ifndef EVIDENCED_DOMAIN_STUDY_FIELDS_H
+#define EVIDENCED_DOMAIN_STUDY_FIELDS_H
+
+#include "evidenced/records/dictionary.h"
+
+enum {
+    EVD_STUDY_IDENTIFIERS = 4, /* the first fields: customId, doi, pmid, openAlexId */
+    EVD_STUDY_TEXTS = 14,      /* all but the last field, which is the year */
+    EVD_STUDY_FIELDS = 15,
+
+    EVD_FIELDS_CUSTOM_ID = 0x1,
+    EVD_FIELDS_DOI_AND_PMID = 0x6,
+    EVD_FIELDS_IDENTIFIERS = 0xF,
+    EVD_FIELDS_TITLE = 0x10,
+    EVD_FIELDS_DETAILS = 0x3C00, /* volume, issue, pages and keywords, which the first release did not store */
+    EVD_FIELDS_YEAR = 0x4000,
+    EVD_FIELDS_ALL = 0x7FFF
+};
+
+/** The field's JSON key. */
+const char *evd_study_field_name(size_t field);
+
+/** The kind of identifier in one of the first EVD_STUDY_IDENTIFIERS fields. */
+enum evd_identity_kind evd_study_field_kind(size_t field);
+
+/** One of the first EVD_STUDY_TEXTS fields. */
+struct evd_text evd_study_row_text(const struct evd_study_row *row, size_t field);
+
+/** The study's fields. Borrows the texts. */
+struct evd_study_row evd_study_row_of(const struct evd_study *study);
+
+/** The fields that are not blank. */
+unsigned evd_study_row_fields(const struct evd_study_row *row);
+
+/** The fields in which both rows are equal. */
+unsigned evd_study_row_equal_fields(const struct evd_study_row *a, const struct evd_study_row *b);
+
+/** Normalise the row's identifiers in place. Returns the malformed ones, which are cleared. */
+unsigned evd_study_row_normalise(struct evd_study_row *row, struct evd_arena *arena);
+
+/** The key of the identity record of a normalised identifier; nil when the row has none in that field. */
+evd_uuid evd_study_row_identity(const struct evd_study_row *row, evd_uuid project, size_t field);
+
+/** A hash of these fields, to recognise a repeated record. Nil when the row has an identifier. */
+evd_uuid evd_study_row_fingerprint(const struct evd_study_row *row, evd_uuid project, unsigned fields);
+
+/** Copy these fields from `row`, or clear them when it is NULL. Borrows the texts. */
+void evd_study_set_fields(struct evd_study *study, const struct evd_study_row *row, unsigned fields);
+
+#endif

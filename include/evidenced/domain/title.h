@@ -1,0 +1,26 @@
+/*
+ * Compares the titles of two records that share an identifier.
+ *
+ * The rule leans towards "different": a missed match leaves a duplicate, while a false match loses a study.
+ */
+#ifndef EVIDENCED_DOMAIN_TITLE_H
+#define EVIDENCED_DOMAIN_TITLE_H
+
+#include "evidenced/base/text.h"
+
+/**
+ * The title without case, accents, markup and punctuation, with Greek letters spelt out, cut to EVD_LIMIT_NAME_BYTES.
+ * A space separates words, or a colon where a subtitle may begin. In the arena; empty when there is no title.
+ */
+struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena);
+
+/* In ascending order of agreement. */
+enum evd_title_match { EVD_TITLE_DIFFERENT, EVD_TITLE_MISSING, EVD_TITLE_SIMILAR, EVD_TITLE_EQUAL };
+
+/**
+ * Compare two keys; symmetric. Similar titles differ only in spacing, articles, one letter inside long words, or a
+ * subtitle or heading that just one of them has.
+ */
+enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b);
+
+#endif

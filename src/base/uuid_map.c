@@ -1,0 +1,33 @@
+#include "evidenced/base/uuid_map.h"
+
+struct evd_uuid_map_node {
+    evd_uuid key;
+    void *value;
+    struct evd_uuid_map_node *next;
+};
+
+void evd_uuid_map_init(struct evd_uuid_map *map, struct evd_arena *arena, size_t expected_count) {
+    *map = (struct evd_uuid_map){.arena = arena, .bucket_count = expected_count + 1};
+    map->buckets = EVD_NEW_ARRAY(arena, struct evd_uuid_map_node *, map->bucket_count);
+}
+
+static struct evd_uuid_map_node **find(const struct evd_uuid_map *map, evd_uuid key) {
+    uint32_t hash;
+    memcpy(&hash, key.bytes + sizeof key.bytes - sizeof hash, sizeof hash);
+    struct evd_uuid_map_node **link = &map->buckets[hash % map->bucket_count];
+    while (*link != NULL && !evd_uuid_equal((*link)->key, key))
+        link = &(*link)->next;
+    return link;
+}
+
+void *evd_uuid_map_get(const struct evd_uuid_map *map, evd_uuid key) {
+    const struct evd_uuid_map_node *node = *find(map, key);
+    return node == NULL ? NULL : node->value;
+}
+
+void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value) {
+    struct evd_uuid_map_node **link = find(map, key);
+    if (*link == NULL) *link = EVD_NEW(map->arena, struct evd_uuid_map_node);
+    (*link)->key = key;
+    (*link)->value = value;
+}

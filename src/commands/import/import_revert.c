@@ -1,0 +1,166 @@
+/*
+ * Reverses what one batch of an import did to studies: deletes the citations of its matches, empties the fields they
+ * filled in, and removes the studies it added.
+ *
+ * The citation that added a study is never deleted: it stays with the study, which may be restored.
+ */
+#include "commands/import/import.h"
+#include "evidenced/domain/study.h"
+
+enum { OTHER_CITATIONS = 16 }; /* read per study, besides those of the batch */
+
+struct evd_undone_study {
+    const struct evd_study *stored;
+    struct evd_study *changed;
+    const struct evd_study_fingerprint *fingerprint;
+    const struct evd_citation *const *citations;
+    size_t citation_count, row_count;
+    unsigned emptied; /* fields */
+    bool is_added, has_session;
+    struct evd_undone_study *next;
+};
+
+bool evd_study_has_session(struct evd_call *call, evd_uuid study) {
+    const struct evd_form_session *const *found;
+    size_t count;
+    struct evd_value value = {.kind = EVD_VALUE_UUID, .uuid = study};
+    struct evd_scan scan = {.index = EVD_INDEX_sessions_of_study, .equal = &value, .equal_count = 1, .limit = 1};
+    evd_reader_scan(call, &scan, &found, &count);
+    return count > 0;
+}
+
+static void want_row(struct evd_call *call, struct evd_batch_undo *undo, size_t at) {
+    const struct evd_import_row *row = &undo->batch->rows.items[at];
+    if (row->result.value != EVD_ROW_ADDED && row->result.value != EVD_ROW_MATCHED) return;
+    struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, row->study);
+    if (study == NULL) {
+        study = EVD_NEW(evd_call_arena(call), struct evd_undone_study);
+        study->next = undo->studies;
+        undo->studies = study;
+        evd_uuid_map_put(&undo->by_id, row->study, study);
+        EVD_WANT(call, STUDY, row->study, &study->stored);
+    }
+    study->row_count++;
+    if (row->result.value == EVD_ROW_ADDED)
+        study->is_added = true;
+    else
+        EVD_WANT(call, CITATION, evd_import_row_id(call, undo->batch, row), &undo->matches[at]);
+}
+
+static void scan_study(struct evd_call *call, struct evd_undone_study *study) {
+    struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study->stored->base.id};
+    struct evd_scan scan = {.index = EVD_INDEX_citations_of_study,
+                            .equal = &id,
+                            .equal_count = 1,
+                            .descending = true,
+                            .limit = study->row_count + OTHER_CITATIONS};
+    if (study->is_added) study->has_session = evd_study_has_session(call, id.uuid);
+    if (study->is_added || study->emptied != 0) evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
+}
+
+void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch) {
+    *undo = (struct evd_batch_undo){.batch = batch};
+    undo->matches = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch->rows.count);
+    evd_uuid_map_init(&undo->by_id, evd_call_arena(call), batch->rows.count);
+    evd_identities_init(&undo->identities, call, batch->rows.count);
+    for (size_t i = 0; i < batch->rows.count; i++)
+        want_row(call, undo, i);
+    evd_reader_fetch(call);
+    for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next) {
+        if (!evd_study_is_there(study->stored)) continue;
+        struct evd_study_row fields = evd_study_row_of(study->stored);
+        study->changed = EVD_CHANGE(call, study, study->stored);
+        evd_identities_want(&undo->identities, &fields);
+        EVD_WANT(call, STUDY_FINGERPRINT, evd_study_row_fingerprint(&fields, call->ids.project, EVD_FIELDS_ALL),
+                 &study->fingerprint);
+    }
+    evd_identities_fetch(&undo->identities);
+    for (size_t i = 0; i < batch->rows.count; i++) {
+        const struct evd_citation *match = undo->matches[i];
+        struct evd_undone_study *study = match == NULL ? NULL : evd_uuid_map_get(&undo->by_id, match->study);
+        if (study == NULL || study->changed == NULL) continue;
+        struct evd_study_row fields = evd_study_row_of(study->stored);
+        study->emptied |=
+            (unsigned)match->filled & evd_study_row_equal_fields(&fields, match->record); /* not if corrected */
+    }
+    for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
+        if (study->changed != NULL) scan_study(call, study);
+}
+
+static bool is_other_match(const struct evd_batch_undo *undo, const struct evd_citation *citation) {
+    return !evd_uuid_equal(citation->base.id, citation->study) &&
+           !evd_uuid_equal(citation->import, undo->batch->operation);
+}
+
+/* A field that another import also gave is handed over to that import's citation, the oldest first. */
+static void empty_fields(struct evd_call *call, const struct evd_batch_undo *undo,
+                         const struct evd_undone_study *study) {
+    struct evd_study_row before = evd_study_row_of(study->stored);
+    unsigned fields = study->emptied;
+    if (!(evd_study_row_fields(&before) & ~fields & (EVD_FIELDS_IDENTIFIERS | EVD_FIELDS_TITLE)))
+        fields &= ~(unsigned)(EVD_FIELDS_IDENTIFIERS | EVD_FIELDS_TITLE); /* a correction cleared the others */
+    evd_study_set_fields(study->changed, NULL, fields);
+    for (size_t i = study->citation_count; i-- > 0;) {
+        struct evd_citation other = *study->citations[i];
+        unsigned usable = evd_study_row_equal_fields(&before, other.record) | ~(unsigned)EVD_FIELDS_IDENTIFIERS;
+        unsigned taken = fields & evd_study_row_fields(other.record) & usable;
+        if (taken == 0 || evd_uuid_is_nil(other.import) || !is_other_match(undo, &other)) continue;
+        evd_study_set_fields(study->changed, other.record, taken);
+        fields &= ~taken;
+        other.filled |= taken;
+        EVD_REPLACE_RECORD(call, citation, &other);
+    }
+    study->changed->metadata_seq++;
+    study->changed->fill_writes++;
+}
+
+static bool is_touched(const struct evd_undone_study *study) {
+    const struct evd_study *stored = study->stored;
+    return study->has_session || stored->base.version != 1 + stored->fill_writes + stored->maintenance_sequence;
+}
+
+static void remove_study(struct evd_call *call, const struct evd_undone_study *study) {
+    struct evd_study *changed = study->changed;
+    changed->removed = EVD_NEW(evd_call_arena(call), struct evd_study_removal);
+    *changed->removed = (struct evd_study_removal){.operation = call->ids.operation, .at = call->now_ms};
+    changed->random_key = 0;
+    /* Conflicts with a concurrent match by fingerprint. */
+    if (study->fingerprint != NULL && evd_uuid_equal(study->fingerprint->study, changed->base.id))
+        EVD_REPLACE_RECORD(call, study_fingerprint, EVD_CHANGE(call, study_fingerprint, study->fingerprint));
+}
+
+static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_undone_study *study) {
+    bool is_matched = evd_identities_release_match(&undo->identities, study->stored, undo->batch->operation);
+    for (size_t i = 0; i < study->citation_count; i++)
+        is_matched |= is_other_match(undo, study->citations[i]);
+    bool is_removed = study->is_added && !is_matched && !is_touched(study);
+    if (!is_removed && study->emptied == 0) return;
+    if (study->emptied != 0) empty_fields(call, undo, study);
+    if (is_removed) remove_study(call, study);
+    evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);
+    EVD_REPLACE_RECORD(call, study, study->changed);
+}
+
+static bool is_locked(const struct evd_undone_study *study) {
+    return study != NULL && study->changed != NULL && study->changed->bulk_lock != NULL;
+}
+
+void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo) {
+    for (const struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
+        if (study->changed != NULL && !is_locked(study)) undo_study(call, undo, study);
+    for (size_t i = 0; i < undo->batch->rows.count; i++)
+        if (undo->matches[i] != NULL && !is_locked(evd_uuid_map_get(&undo->by_id, undo->matches[i]->study)))
+            EVD_DELETE_RECORD(call, citation, undo->matches[i]);
+    evd_identities_write(&undo->identities);
+}
+
+bool evd_batch_undo_report(const struct evd_batch_undo *undo, struct evd_import_row *row) {
+    const struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, row->study);
+    if (study == NULL || (row->result.value != EVD_ROW_ADDED && !is_locked(study))) return false;
+    row->warnings.count = 0;
+    row->result = evd_name_of(evd_study_is_there(study->changed) ? EVD_ROW_STAYED : EVD_ROW_REMOVED);
+    if (row->result.value == EVD_ROW_REMOVED) return true;
+    enum evd_error_code reason = is_touched(study) ? EVD_ERROR_TOUCHED : EVD_ERROR_MATCHED_SINCE;
+    row->code = evd_text_from(evd_error_code_name(is_locked(study) ? EVD_ERROR_STUDY_LOCKED : reason));
+    return true;
+}

@@ -1,0 +1,62 @@
+#include "commands/import/staging.h"
+
+#include "evidenced/records/keys.h"
+
+static struct evd_text digest_of(const struct evd_call *call) {
+    return (struct evd_text){(const char *)call->digest.bytes, sizeof call->digest.bytes};
+}
+
+void evd_staging_read(struct evd_call *call, struct evd_staging *staging) {
+    const struct evd_staged_upload *const *oldest;
+    size_t count;
+    EVD_WANT(call, STAGED_UPLOAD, call->made, &staging->own);
+    evd_reader_fetch(call);
+    if (call->parts.committed == 0) return;
+    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_staged_uploads, .limit = 1}, &oldest, &count);
+    if (count == 0 || call->now_ms - oldest[0]->updated_at < EVD_STAGING_ABANDONED_MS) return;
+    if (oldest[0] == staging->own) return;
+    staging->abandoned = oldest[0];
+    evd_reader_want(call, (evd_collection)oldest[0]->collection,
+                    evd_import_batch_id(oldest[0]->base.id, (uint64_t)oldest[0]->chunk_count - 1),
+                    &staging->abandoned_chunk);
+    evd_reader_fetch(call);
+}
+
+struct evd_outcome evd_staging_refuse(const struct evd_call *call, const struct evd_staging *staging, int64_t number) {
+    const struct evd_staged_upload *own = staging->own;
+    if (own != NULL && !evd_text_equal(own->digest, digest_of(call)))
+        return evd_outcome_of(EVD_COMMAND_DIGEST_MISMATCH);
+    return evd_outcome_of(number > (own == NULL ? 0 : own->chunk_count) ? EVD_RETRYABLE_CONFLICT : EVD_OK);
+}
+
+bool evd_staging_clean(struct evd_call *call, const struct evd_staging *staging) {
+    if (staging->abandoned == NULL) return false;
+    struct evd_staged_upload upload = *staging->abandoned;
+    if (staging->abandoned_chunk != NULL)
+        evd_writes_delete(call, evd_type_of_collection((evd_collection)upload.collection), staging->abandoned_chunk);
+    if (--upload.chunk_count == 0)
+        EVD_DELETE_RECORD(call, staged_upload, &upload);
+    else
+        EVD_REPLACE_RECORD(call, staged_upload, &upload);
+    evd_call_continue(call);
+    return true;
+}
+
+void evd_staging_write(struct evd_call *call, const struct evd_staging *staging, const struct evd_type *type,
+                       struct evd_record *chunk, int64_t number, bool is_last) {
+    struct evd_staged_upload upload = {.base.id = call->made, .digest = digest_of(call), .collection = type->in};
+    if (staging->own != NULL) upload = *staging->own;
+    if (!is_last) evd_call_continue(call);
+    if (number < upload.chunk_count) return; /* an earlier request stored it */
+    chunk->id = evd_import_batch_id(call->made, (uint64_t)number);
+    evd_writes_insert(call, type, chunk);
+    upload.chunk_count++;
+    upload.updated_at = call->now_ms;
+    if (staging->own == NULL) {
+        if (!is_last) EVD_INSERT_RECORD(call, staged_upload, &upload);
+    } else if (is_last) {
+        EVD_DELETE_RECORD(call, staged_upload, &upload);
+    } else {
+        EVD_REPLACE_RECORD(call, staged_upload, &upload);
+    }
+}

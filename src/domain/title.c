@@ -1,0 +1,181 @@
+#include "evidenced/domain/title.h"
+
+#include "evidenced/base/limits.h"
+
+#include <utf8proc.h>
+
+enum {
+    TYPO_WORD_BYTES = 5,   /* shorter words must be equal */
+    TYPO_PREFIX_BYTES = 2, /* a substitution here changes the meaning: micro, macro */
+    MAIN_TITLE_BYTES = 15, /* a shorter title does not identify a work without its subtitle */
+    TRUNCATED_BYTES = 100, /* a title this long may have been cut off by a database */
+    DECOMPOSED_POINTS = 32,
+    GREEK_ALPHA = 0x3B1
+};
+
+struct key {
+    char bytes[EVD_LIMIT_NAME_BYTES];
+    size_t size_bytes;
+    char separator; /* written before the next letter; 0: none */
+};
+
+static void append(struct key *key, struct evd_text text) {
+    if (key->size_bytes + text.size_bytes >= sizeof key->bytes) return;
+    if (key->separator != 0 && key->size_bytes > 0) key->bytes[key->size_bytes++] = key->separator;
+    key->separator = 0;
+    memcpy(key->bytes + key->size_bytes, text.bytes, text.size_bytes);
+    key->size_bytes += text.size_bytes;
+}
+
+static void append_point(struct key *key, int32_t point) {
+    static const char *const greek[] = {"alpha",   "beta", "gamma", "delta",  "epsilon", "zeta", "eta",
+                                        "theta",   "iota", "kappa", "lambda", "mu",      "nu",   "xi",
+                                        "omicron", "pi",   "rho",   "sigma",  "sigma",   "tau",  "upsilon",
+                                        "phi",     "chi",  "psi",   "omega"};
+    utf8proc_category_t category = utf8proc_category(point);
+    uint8_t bytes[4];
+    if (point >= GREEK_ALPHA && point < GREEK_ALPHA + (int32_t)(sizeof greek / sizeof *greek))
+        append(key, evd_text_from(greek[point - GREEK_ALPHA]));
+    else if (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO)
+        append(key, (struct evd_text){(const char *)bytes, (size_t)utf8proc_encode_char(point, bytes)});
+    else if ((point > 0 && point <= '~' && strchr(":.;?!([]=", point) != NULL) ||
+             (category == UTF8PROC_CATEGORY_PD && key->separator != 0))
+        key->separator = ':';
+    else if (key->separator == 0)
+        key->separator = ' ';
+}
+
+static struct evd_text skip(struct evd_text text, size_t size_bytes) {
+    return (struct evd_text){text.bytes + size_bytes, text.size_bytes - size_bytes};
+}
+
+static bool is_letter(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* The size of a leading `<sup>`, `</i>` or `&amp;`; 0 when there is none. */
+static size_t markup_bytes(struct evd_text text) {
+    if (text.bytes[0] != '<' && text.bytes[0] != '&') return 0;
+    size_t at = 1;
+    while (at < text.size_bytes && (is_letter(text.bytes[at]) || text.bytes[at] == '/'))
+        at++;
+    return at < text.size_bytes && text.bytes[at] == (text.bytes[0] == '<' ? '>' : ';') ? at + 1 : 0;
+}
+
+/* Appends the first character of `text` and returns its size. */
+static size_t append_character(struct key *key, struct evd_text text) {
+    int32_t point, points[DECOMPOSED_POINTS];
+    int boundary = 0;
+    utf8proc_ssize_t size = utf8proc_iterate((const uint8_t *)text.bytes, (utf8proc_ssize_t)text.size_bytes, &point);
+    if (size <= 0) return 1;
+    utf8proc_ssize_t count = utf8proc_decompose_char(
+        point, points, DECOMPOSED_POINTS, UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK,
+        &boundary); // NOLINT(*EnumCast*)
+    for (utf8proc_ssize_t i = 0; i < count && count <= DECOMPOSED_POINTS; i++)
+        append_point(key, points[i]);
+    return (size_t)size;
+}
+
+struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena) {
+    struct key key = {.size_bytes = 0};
+    while (title.size_bytes > 0) {
+        size_t markup = markup_bytes(title);
+        title = skip(title, markup > 0 ? markup : append_character(&key, title));
+    }
+    return evd_text_copy(arena, (struct evd_text){key.bytes, key.size_bytes});
+}
+
+static bool is_separator(char c) {
+    return c == ' ' || c == ':';
+}
+
+static struct evd_text skip_separator(struct evd_text text) {
+    return skip(text, text.size_bytes > 0 && is_separator(text.bytes[0]));
+}
+
+static struct evd_text first_word(struct evd_text text) {
+    size_t at = 0;
+    while (at < text.size_bytes && !is_separator(text.bytes[at]))
+        at++;
+    return (struct evd_text){text.bytes, at};
+}
+
+static bool is_long_word(struct evd_text word) {
+    for (size_t i = 0; i < word.size_bytes; i++)
+        if (!is_letter(word.bytes[i])) return false;
+    return word.size_bytes >= TYPO_WORD_BYTES;
+}
+
+/* tumour and tumor, oedema and edema, but not typical and atypical. */
+static bool is_spelling_variant(struct evd_text a, struct evd_text b) {
+    struct evd_text longer = a.size_bytes > b.size_bytes ? a : b, shorter = a.size_bytes > b.size_bytes ? b : a;
+    size_t at = 0;
+    if (!is_long_word(a) || !is_long_word(b)) return false;
+    while (at < shorter.size_bytes && a.bytes[at] == b.bytes[at])
+        at++;
+    if (at == longer.size_bytes) return true;
+    if (a.size_bytes == b.size_bytes)
+        return at >= TYPO_PREFIX_BYTES && evd_text_equal(skip(a, at + 1), skip(b, at + 1));
+    return (at > 0 || shorter.bytes[0] == 'e') && evd_text_equal(skip(longer, at + 1), skip(shorter, at));
+}
+
+/* The last word is never an article: "hepatitis A". */
+static bool take_article(struct evd_text *text) {
+    static const char *const articles[] = {"a ", "an ", "the ", "and "};
+    for (size_t i = 0; i < sizeof articles / sizeof *articles; i++) {
+        if (!evd_text_starts_with(*text, evd_text_from(articles[i]))) continue;
+        *text = skip(*text, strlen(articles[i]));
+        return true;
+    }
+    return false;
+}
+
+static bool is_word_end(struct evd_text text) {
+    return text.size_bytes == 0 || is_separator(text.bytes[0]);
+}
+
+/* Takes equal letters off both texts up to a common word end, so "follow up" equals "followup". */
+static bool take_equal(struct evd_text *a, struct evd_text *b) {
+    struct evd_text left = *a, right = *b;
+    do {
+        left = skip_separator(left);
+        right = skip_separator(right);
+        if (left.size_bytes == 0 || right.size_bytes == 0 || left.bytes[0] != right.bytes[0]) return false;
+        left = skip(left, 1);
+        right = skip(right, 1);
+    } while (!is_word_end(left) || !is_word_end(right));
+    *a = left;
+    *b = right;
+    return true;
+}
+
+static bool take_word(struct evd_text *a, struct evd_text *b) {
+    *a = skip_separator(*a);
+    *b = skip_separator(*b);
+    if (take_equal(a, b) || take_article(a) || take_article(b)) return true;
+    struct evd_text left = first_word(*a), right = first_word(*b);
+    *a = skip(*a, left.size_bytes);
+    *b = skip(*b, right.size_bytes);
+    return is_spelling_variant(left, right);
+}
+
+/* Is `part` the same as `whole`, or as `whole` without a subtitle? */
+static bool starts_with_title(struct evd_text whole, struct evd_text part) {
+    bool is_main_title = part.size_bytes >= MAIN_TITLE_BYTES;
+    if (part.size_bytes >= TRUNCATED_BYTES && evd_text_starts_with(whole, part)) return true;
+    while (part.size_bytes > 0)
+        if (!take_word(&whole, &part)) return false;
+    return whole.size_bytes == 0 || (is_main_title && whole.bytes[0] == ':');
+}
+
+static bool contains_title(struct evd_text whole, struct evd_text part) {
+    if (starts_with_title(whole, part)) return true;
+    const char *colon = part.size_bytes < MAIN_TITLE_BYTES ? NULL : memchr(whole.bytes, ':', whole.size_bytes);
+    return colon != NULL && starts_with_title(skip(whole, (size_t)(colon - whole.bytes)), part);
+}
+
+enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b) {
+    if (a.size_bytes == 0 || b.size_bytes == 0) return EVD_TITLE_MISSING;
+    if (evd_text_equal(a, b)) return EVD_TITLE_EQUAL;
+    return contains_title(a, b) || contains_title(b, a) ? EVD_TITLE_SIMILAR : EVD_TITLE_DIFFERENT;
+}
