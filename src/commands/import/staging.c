@@ -24,7 +24,7 @@ void evd_staging_read(struct evd_call *call, struct evd_staging *staging) {
 
 struct evd_outcome evd_staging_refuse(const struct evd_call *call, const struct evd_staging *staging, int64_t number) {
     const struct evd_staged_upload *own = staging->own;
-    if (own != NULL && !evd_text_equal(own->digest, digest_of(call)))
+    if (own != NULL && (!evd_text_equal(own->digest, digest_of(call)) || own->size_bytes != staging->size_bytes))
         return evd_outcome_of(EVD_COMMAND_DIGEST_MISMATCH);
     return evd_outcome_of(number > (own == NULL ? 0 : own->chunk_count) ? EVD_RETRYABLE_CONFLICT : EVD_OK);
 }
@@ -44,7 +44,8 @@ bool evd_staging_clean(struct evd_call *call, const struct evd_staging *staging)
 
 void evd_staging_write(struct evd_call *call, const struct evd_staging *staging, const struct evd_type *type,
                        struct evd_record *chunk, int64_t number, bool is_last) {
-    struct evd_staged_upload upload = {.base.id = call->made, .digest = digest_of(call), .collection = type->in};
+    struct evd_staged_upload upload = {
+        .base.id = call->made, .digest = digest_of(call), .size_bytes = staging->size_bytes, .collection = type->in};
     if (staging->own != NULL) upload = *staging->own;
     if (!is_last) evd_call_continue(call);
     if (number < upload.chunk_count) return; /* an earlier request stored it */

@@ -15,6 +15,8 @@ enum { EVD_STAGING_ABANDONED_MS = 60 * 60 * 1000 };
 struct evd_staging {
     const struct evd_staged_upload *own, *abandoned;
     const struct evd_record *abandoned_chunk;
+    int64_t
+        size_bytes; /* of all chunks, set by the command: a release that reads the file differently cannot resume it */
 };
 
 /** In read. Fetches. */

@@ -3,7 +3,7 @@ operations:
     tag: Studies
     summary: Add studies
     description: |
-      Up to 1,000 rows at once. Each row is **added**, **matched** to the study that holds one of its identifiers already
+      Up to 1,000 rows at once. Each row is **added**, **matched** to the study that has a similar title and one of its identifiers
       (customId, DOI, PMID, OpenAlex id, however they are written: as an address, with `doi:`, in any case), or
       **refused**. A match is reported, never merged. A row needs a title or an identifier.
 
@@ -41,7 +41,7 @@ operations:
     description: |
       What is in `set` is set, what `clear` names is taken away, everything else stays. `metadataVersion` is the study's as
       the person looked at it: when somebody corrected it since, the answer is `StaleBase`, base `metadata`. Identifiers
-      move with the study: an old one is free at once; one that another study holds is `ValidationFailed`, code
+      move with the study: an old one is free at once; one held by a study with a similar or missing title is `ValidationFailed`, code
       `heldByAnotherStudy`, with that study's `studyId`.
     request: {metadataVersion: 0, set: {title: Aspirin in acute ischaemic stroke, pmid: "12345678"}, clear: [url]}
     response: {commandId: 4a5b6c7d-8e9f-4011-8223-b4c5d6e7f809, stamp: "117203451199488007", id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 3, metadataVersion: 1}

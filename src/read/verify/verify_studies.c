@@ -2,6 +2,7 @@
  * Studies and their identities: each points at the other; whoever stands in a study's summary has a session.
  */
 #include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/study_match.h"
 #include "evidenced/records/keys.h"
 #include "read/verify/verify.h"
 
@@ -32,6 +33,8 @@ static enum evd_identity_kind kind_at(size_t at) {
 struct study_parts {
     evd_uuid identity_ids[IDENTIFIERS]; /* nil: it has none of that kind */
     const struct evd_study_identity *identities[IDENTIFIERS];
+    const struct evd_citation *citation;
+    const struct evd_citation_backfill *backfill;
     const struct evd_form_session **members; /* of all forms, in the summary's order */
 };
 
@@ -76,6 +79,8 @@ static void studies_read(struct evd_call *call, struct evd_verification *verific
             page->ends = false;
             break;
         }
+        EVD_WANT(call, CITATION, study->base.id, &found[i].citation);
+        EVD_WANT(call, CITATION_BACKFILL, call->ids.project, &found[i].backfill);
         want_identities(call, study, &found[i]);
         want_members(call, study, &found[i]);
     }
@@ -86,7 +91,8 @@ static void judge_identities(struct evd_call *call, const struct evd_study *stud
     for (size_t at = 0; at < IDENTIFIERS; at++) {
         evd_uuid id = found->identity_ids[at];
         if (evd_uuid_is_nil(id)) continue;
-        if (evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_IDENTITY, id, found->identities[at]))
+        if (evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_IDENTITY, id, found->identities[at]) &&
+            !evd_identity_is_held_by(found->identities[at], study->base.id))
             (void)evd_verify_same(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_IDENTITY, id, study->base.id,
                                   found->identities[at]->study);
     }
@@ -108,6 +114,8 @@ static void studies_judge(struct evd_call *call, struct evd_verification *verifi
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study *study = page->records[i];
         struct evd_value key = {.kind = EVD_VALUE_I64, .i64 = study->random_key};
+        if (found[i].backfill != NULL && found[i].backfill->is_done)
+            (void)evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION, study->base.id, found[i].citation);
         judge_identities(call, study, &found[i]);
         judge_members(call, study, &found[i]);
         if (study->removed != NULL)
@@ -123,16 +131,40 @@ const struct evd_verify_part evd_verify_studies = {studies_read, studies_judge};
 
 /* Identities. */
 
+static size_t holder_count(const struct evd_study_identity *identity) {
+    return identity->holders.count == 0 ? 1 : identity->holders.count;
+}
+
+static evd_uuid holder_at(const struct evd_study_identity *identity, size_t at) {
+    return at == 0 ? identity->study : identity->holders.items[at].study;
+}
+
 static void identities_read(struct evd_call *call, struct evd_verification *verification) {
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_identities, call->page.limit);
     const struct evd_study **studies = page->extra =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, page->count);
-    for (size_t i = 0; i < page->count; i++)
-        EVD_WANT(call, STUDY, ((const struct evd_study_identity *)page->records[i])->study, &studies[i]);
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, EVD_LIMIT_IDENTITY_HOLDERS);
+    for (size_t i = 0, count = 0; i < page->count; i++) {
+        if (count + holder_count(page->records[i]) > EVD_LIMIT_IDENTITY_HOLDERS) {
+            page->count = i;
+            page->ends = false;
+            break;
+        }
+        for (size_t at = 0; at < holder_count(page->records[i]); at++)
+            EVD_WANT(call, STUDY, holder_at(page->records[i], at), &studies[count++]);
+    }
     evd_reader_fetch(call);
 }
 
-static void judge_identity(struct evd_call *call, const struct evd_study_identity *identity,
+static void judge_holder(struct evd_call *call, evd_uuid identity, const struct evd_identity_holder *stored,
+                         const struct evd_study *study) {
+    struct evd_identity_holder holder = evd_identity_holder_of(study, evd_call_arena(call));
+    if (holder.fields == stored->fields && evd_text_equal(holder.title_key, stored->title_key)) return;
+    evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_IDENTITY, identity,
+                    evd_verify_id_text(call, "the title and fields of study", study->base.id),
+                    EVD_TEXT("an outdated copy"));
+}
+
+static void judge_identity(struct evd_call *call, const struct evd_study_identity *identity, size_t at,
                            const struct evd_study *study) {
     enum evd_identity_kind kind = (enum evd_identity_kind)identity->kind.value;
     evd_uuid id = identity->base.id;
@@ -140,9 +172,10 @@ static void judge_identity(struct evd_call *call, const struct evd_study_identit
     (void)evd_verify_same(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_IDENTITY, id,
                           evd_study_identity_id(call->ids.project, kind, identity->value), id);
     bool held = study != NULL && study->removed == NULL && evd_text_equal(identifier_of(study, kind), identity->value);
+    if (held && identity->holders.count > 0) judge_holder(call, id, &identity->holders.items[at], study);
     if (held) return;
     evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_IDENTITY, id,
-                    evd_verify_id_text(call, "an identifier of study", identity->study),
+                    evd_verify_id_text(call, "an identifier of study", holder_at(identity, at)),
                     study == NULL            ? EVD_TEXT("no such study")
                     : study->removed != NULL ? EVD_TEXT("a study that was removed")
                                              : EVD_TEXT("a study with another identifier"));
@@ -154,7 +187,8 @@ static void identities_judge(struct evd_call *call, struct evd_verification *ver
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study_identity *identity = page->records[i];
         struct evd_value study = {.kind = EVD_VALUE_UUID, .uuid = identity->study};
-        judge_identity(call, identity, studies[i]);
+        for (size_t at = 0; at < holder_count(identity); at++)
+            judge_identity(call, identity, at, *studies++);
         evd_verify_pass(verification, &study, 1, identity->base.id);
         verification->sum.identities++;
     }

@@ -1,0 +1,168 @@
+#include "commands/import/import_file.h"
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/study_fields.h"
+#include "evidenced/records/bson.h"
+#include "evidenced/records/json.h"
+
+#include <assert.h>
+
+enum { READER_ARENA, ROW_ARENA, BATCH_ARENA };               /* of call->parts */
+enum { ROW_BYTES = 200, TEXT_BYTES = 28, LABEL_BYTES = 48 }; /* estimated overhead in a stored batch */
+enum { VALIDATED_BYTES = 4 * EVD_MIB, SENTENCE_BYTES = 500, REPORTED_TITLE_BYTES = 200 };
+
+static enum evd_reference_format format_of(enum evd_media media) {
+    switch (media) {
+    case EVD_MEDIA_TSV: return EVD_REFERENCE_TSV;
+    case EVD_MEDIA_RIS: return EVD_REFERENCE_RIS;
+    case EVD_MEDIA_CSV:
+    case EVD_MEDIA_JSON: break;
+    }
+    return EVD_REFERENCE_CSV;
+}
+
+static void add_member(struct evd_buffer *out, const char *name, struct evd_text value) {
+    if (value.bytes == NULL) return;
+    evd_buffer_print(out, "%s\"%s\":", out->size_bytes > 0 ? "," : "", name);
+    evd_json_write_string(value, out);
+}
+
+/* Copies the texts, which last only until the next row. */
+static void note(struct evd_errors *errors, const struct evd_table_refusal *refusal) {
+    struct evd_arena *arena = errors->arena;
+    struct evd_error *error =
+        evd_errors_add(errors, EVD_TEXT(""), evd_error_code_name(refusal->code), (struct evd_text){0});
+    struct evd_buffer members;
+    if (error == NULL) return;
+    error->message = evd_text_copy(arena, refusal->message);
+    evd_buffer_init(&members, arena, 64);
+    if (refusal->row > 0) evd_buffer_print(&members, "\"row\":%lld", (long long)refusal->row);
+    add_member(&members, "column", evd_text_cut(refusal->name, EVD_LIMIT_NAME_BYTES));
+    add_member(&members, "candidates", refusal->candidates);
+    error->members = evd_buffer_text(&members);
+}
+
+static void refuse_file(struct evd_call *call, struct evd_import_file *file, const struct evd_table_refusal *refusal) {
+    evd_errors_init(&file->row_errors, call->arena);
+    note(&file->row_errors, refusal);
+    file->refusal = evd_errors_outcome(&file->row_errors);
+    file->has_row = false;
+}
+
+static void read_row(struct evd_call *call, struct evd_import_file *file) {
+    struct evd_table_refusal refusal;
+    enum evd_references_next next = evd_references_next(file->reader, &file->row, &refusal);
+    file->has_row = next == EVD_REFERENCES_ROW;
+    if (next == EVD_REFERENCES_REFUSED) refuse_file(call, file, &refusal);
+}
+
+static void open_file(struct evd_call *call, struct evd_import_file *file) {
+    struct evd_arena *arenas = call->parts.arenas;
+    struct evd_table_refusal refusal;
+    struct evd_reference_options options = {.format = format_of(call->media),
+                                            .delimiter = call->options.delimiter,
+                                            .labels = call->options.labels,
+                                            .label_count = call->options.label_count};
+    evd_arena_reset(&arenas[READER_ARENA]);
+    evd_errors_init(&file->row_errors, call->arena);
+    if (evd_references_open(call->body, &options, &arenas[READER_ARENA], &arenas[ROW_ARENA], &file->reader, &refusal))
+        read_row(call, file);
+    else
+        refuse_file(call, file, &refusal);
+}
+
+static size_t text_bytes(struct evd_text text) {
+    return text.bytes == NULL ? 0 : TEXT_BYTES + text.size_bytes;
+}
+
+static size_t row_bytes(const struct evd_reference_row *row) {
+    size_t bytes = ROW_BYTES + text_bytes(row->refusal.message) + text_bytes(row->refusal.name);
+    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++)
+        bytes += text_bytes(evd_study_row_text(&row->study, i));
+    for (size_t i = 0; i < row->label_count; i++)
+        bytes += LABEL_BYTES + row->labels[i].name.size_bytes + row->labels[i].value.size_bytes;
+    return bytes;
+}
+
+/* Borrows from the reader's row. */
+static struct evd_import_row import_row_of(struct evd_reference_row *row) {
+    struct evd_import_row stored = {.place = row->number,
+                                    .title = evd_text_cut(row->study.title, REPORTED_TITLE_BYTES),
+                                    .message = evd_text_cut(row->refusal.message, SENTENCE_BYTES)};
+    switch (row->result) {
+    case EVD_REFERENCE_READ:
+        stored.given = &row->study;
+        stored.labels.items = row->labels;
+        stored.labels.count = row->label_count;
+        break;
+    case EVD_REFERENCE_REFUSED:
+        stored.result = evd_name_of(EVD_ROW_REFUSED);
+        stored.code = evd_text_from(evd_error_code_name(row->refusal.code));
+        stored.column = evd_text_cut(row->refusal.name, EVD_LIMIT_NAME_BYTES);
+        break;
+    case EVD_REFERENCE_EMPTY:
+        stored.result = evd_name_of(EVD_ROW_EMPTY);
+        stored.last_place = row->last_number > row->number ? row->last_number : 0;
+        break;
+    }
+    return stored;
+}
+
+/* Encoding and decoding makes a deep copy. */
+static void add_row(struct evd_arena *arena, struct evd_import_file *file) {
+    struct evd_import_row row = import_row_of(&file->row);
+    struct evd_image image = evd_bson_encode(&evd_type_import_row, &row, arena);
+    struct evd_import_row *copy = &file->batch.rows.items[file->batch.rows.count++];
+    bool is_copied = evd_bson_decode(&evd_type_import_row, image.bson, image.size_bytes, arena, copy) == EVD_DECODED;
+    assert(is_copied);
+}
+
+static void read_batch(struct evd_call *call, struct evd_import_file *file, int64_t number) {
+    struct evd_arena *arena = &call->parts.arenas[BATCH_ARENA];
+    evd_arena_reset(arena);
+    file->batch = (struct evd_import_batch){.operation = call->made, .number = number};
+    file->batch.rows.items = EVD_NEW_ARRAY(arena, struct evd_import_row, EVD_LIMIT_IMPORT_BATCH);
+    for (size_t bytes = 0;
+         file->has_row && bytes < EVD_LIMIT_IMPORT_BATCH_BYTES && file->batch.rows.count < EVD_LIMIT_IMPORT_BATCH;
+         read_row(call, file)) {
+        bytes += row_bytes(&file->row);
+        add_row(arena, file);
+    }
+}
+
+void evd_import_file_advance(struct evd_call *call, struct evd_import_file *file) {
+    read_batch(call, file, file->batch.number + 1);
+}
+
+static void finish_validation(struct evd_call *call, struct evd_import_file *file) {
+    if (file->row_count == 0) {
+        refuse_file(
+            call, file,
+            &(struct evd_table_refusal){.code = EVD_ERROR_EMPTY, .message = EVD_TEXT("The file has no records.")});
+    } else if (file->row_errors.total > 0 && !call->options.skip_refused) {
+        file->refusal = evd_errors_outcome(&file->row_errors);
+        if (file->row_errors.total < (size_t)file->row_count) file->refusal.members = EVD_TEXT("\"skippable\":true");
+    } else {
+        file->is_valid = true;
+        open_file(call, file);
+        read_batch(call, file, 0);
+    }
+}
+
+void evd_import_file_validate(struct evd_call *call, struct evd_import_file *file) {
+    if (file->reader == NULL) open_file(call, file);
+    for (size_t end = file->staged_bytes + VALIDATED_BYTES; file->has_row && file->staged_bytes < end;
+         read_row(call, file)) {
+        file->staged_bytes += row_bytes(&file->row);
+        file->row_count += file->row.result != EVD_REFERENCE_EMPTY;
+        if (file->row.result == EVD_REFERENCE_REFUSED) note(&file->row_errors, &file->row.refusal);
+    }
+    if (file->staged_bytes > EVD_LIMIT_IMPORT_KEPT_BYTES) {
+        struct evd_text message = evd_text_print(
+            call->arena,
+            "The records and their labels exceed the limit of %zu MiB. Use fewer labels or split the file.",
+            EVD_LIMIT_IMPORT_KEPT_BYTES / EVD_MIB);
+        refuse_file(call, file, &(struct evd_table_refusal){.code = EVD_ERROR_TOO_MANY_BYTES, .message = message});
+    }
+    if (!file->has_row && file->refusal.code == EVD_OK) finish_validation(call, file);
+}

@@ -1,0 +1,28 @@
+/*
+ * Reads an uploaded file of references twice, a little in each part of the call: first to validate all of it, then to
+ * cut it into batches. It holds one batch in memory.
+ */
+#ifndef EVIDENCED_SRC_COMMANDS_IMPORT_FILE_H
+#define EVIDENCED_SRC_COMMANDS_IMPORT_FILE_H
+
+#include "commands/support.h"
+#include "evidenced/formats/references.h"
+
+struct evd_import_file {
+    struct evd_references *reader;
+    struct evd_reference_row row; /* read ahead */
+    bool has_row, is_valid;
+    struct evd_outcome refusal;
+    struct evd_errors row_errors;
+    int64_t row_count;
+    size_t staged_bytes;
+    struct evd_import_batch batch; /* once the file is valid; it is the last one unless `has_row` */
+};
+
+/** Validate the next few megabytes. At the end of a valid file, sets `is_valid` and reads the first batch. */
+void evd_import_file_validate(struct evd_call *call, struct evd_import_file *file);
+
+/** Replace `batch` with the next one. */
+void evd_import_file_advance(struct evd_call *call, struct evd_import_file *file);
+
+#endif
