@@ -1,5 +1,6 @@
 #include "evidenced/domain/study_fields.h"
 
+#include "evidenced/base/sha256.h"
 #include "evidenced/domain/study_identity.h"
 
 #define FIELD(member, name)                                                                                            \
@@ -91,7 +92,8 @@ evd_uuid evd_study_row_fingerprint(const struct evd_study_row *row, evd_uuid pro
                                                   {(const char *)year, fields & EVD_FIELDS_YEAR ? sizeof year : 0}};
     for (size_t i = 0; i < EVD_STUDY_TEXTS; i++)
         parts[2 + i] = given & fields & 1U << i ? evd_study_row_text(row, i) : EVD_TEXT("");
-    return evd_uuid_derive("studyFingerprint", parts, sizeof parts / sizeof *parts);
+    struct evd_sha256 digest = evd_sha256_of_parts(parts, sizeof parts / sizeof *parts);
+    return evd_uuid_derive("studyFingerprint", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);
 }
 
 void evd_study_set_fields(struct evd_study *study, const struct evd_study_row *row, unsigned fields) {

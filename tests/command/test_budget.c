@@ -140,9 +140,12 @@ static void pin_studies(void) {
                              "get membership 1\n"
                              "get commandLedger 1\n"
                              "get studyIdentity 2\n"
+                             "get studyFingerprint 1\n"
                              "insert commandLedger 1\n"
                              "insert study 2\n"
-                             "insert studyIdentity 2\n");
+                             "insert studyIdentity 2\n"
+                             "insert citation 2\n"
+                             "insert studyFingerprint 1\n");
     for (size_t i = 0; i < 2; i++) {
         json_t *row = json_array_get(json_object_get(added.body, "rows"), i);
         ck_assert(evd_uuid_parse(evd_text_from(json_string_value(json_object_get(row, "studyId"))),
@@ -463,7 +466,8 @@ static void pin_exports(void) {
 /* Pinned in test_import_budget.c. */
 static const struct evd_command *const elsewhere[] = {&evd_command_create_import,       &evd_command_undo_import,
                                                       &evd_command_list_operations,     &evd_command_get_operation,
-                                                      &evd_command_list_operation_rows, &evd_command_correct_study};
+                                                      &evd_command_list_operation_rows, &evd_command_list_citations,
+                                                      &evd_command_correct_study};
 
 static bool is_pinned(const struct evd_command *command) {
     for (size_t i = 0; i < pinned_count; i++)

@@ -143,7 +143,7 @@ START_TEST(an_identifier_that_another_study_holds_is_refused_and_that_study_is_n
     char holder[EVD_UUID_TEXT_BYTES + 1];
     begin();
     evd_uuid study = study_of("{'title':'T','doi':'10.1/a'}"), other = study_of("{'title':'O','doi':'10.1/b'}");
-    struct reply reply = correct(study, 0, "'title':'New','doi':'10.1/B'", ""), now = seen(study);
+    struct reply reply = correct(study, 0, "'title':'o.','doi':'10.1/B'", ""), now = seen(study);
     expect_error(reply, 0, "/set/doi", "heldByAnotherStudy");
     evd_uuid_format(other, holder);
     const json_t *error = json_array_get(json_object_get(reply.body, "errors"), 0);
@@ -173,7 +173,7 @@ START_TEST(two_studies_that_are_given_one_identifier_at_once_do_not_both_get_it)
     house_open_scripted(&house, 0);
     house_furnish(&house, 1, 2);
     evd_uuid study = study_of("{'title':'T','doi':'10.1/a'}");
-    rival = study_of("{'title':'R'}");
+    rival = study_of("{'title':'t.'}");
     scripted_before_commit(house.script, take_meanwhile, NULL);
     struct reply reply = correct(study, 0, "'doi':'10.1/both'", "");
     expect_error(reply, 0, "/set/doi", "heldByAnotherStudy");

@@ -242,6 +242,7 @@ static void import(void) {
     view(&evd_command_list_operations, ids, house.admin);
     view(&evd_command_get_operation, ids, house.admin);
     view(&evd_command_list_operation_rows, ids, house.admin);
+    view(&evd_command_list_citations, session_ids(&house), house.admin);
     struct reply undone = imports_undo(&imports, house.admin, 131, ids.operation);
     ck_assert_int_eq(undone.code, EVD_OK);
     reply_done(&undone);

@@ -84,10 +84,10 @@ START_TEST(an_import_adds_each_row_with_all_it_came_with) {
 }
 END_TEST
 
-START_TEST(a_matched_row_is_listed_and_neither_inserted_nor_merged) {
+START_TEST(a_matched_row_is_listed_and_not_inserted) {
     begin();
     struct reply first = imports_do(&imports, 1, "title,doi\nT,10.1/a\n", plain);
-    struct reply again = imports_do(&imports, 2, "title,doi,pmid\nOther,10.1/A,5\nNew,10.1/b,\n", plain);
+    struct reply again = imports_do(&imports, 2, "title,doi,pmid\nt.,10.1/A,5\nNew,10.1/b,\n", plain);
     expect(&again, "succeeded", 1, 1, 0);
     ck_assert_uint_eq(studies(), 2);
     json_t *rows = imports_rows(&imports, imports_id(&again, "id"), NULL),
@@ -108,7 +108,7 @@ END_TEST
 START_TEST(the_same_study_twice_in_one_file_is_added_once_also_across_batches) {
     begin();
     char *csv = imports_csv(0, 1500), *twice;
-    ck_assert_int_gt(asprintf(&twice, "%sAgain,10.1/3\n", csv), 0);
+    ck_assert_int_gt(asprintf(&twice, "%sT3,10.1/3\n", csv), 0);
     struct reply wet = imports_do(&imports, 1, twice, plain);
     expect(&wet, "succeeded", 1500, 1, 0);
     reply_done(&wet);
@@ -181,7 +181,7 @@ END_TEST
 
 /* Two studies, and a file with a row that holds an identifier of each. */
 static const char two_studies[] = "title,doi,pmid\nA,10.1/a,\nB,,1\n",
-                  hits_both[] = "title,doi,pmid\nN,10.1/n,\nC,10.1/a,1\n";
+                  hits_both[] = "title,doi,pmid\nN,10.1/n,\n,10.1/a,1\n";
 
 START_TEST(a_row_that_hits_two_studies_refuses_the_whole_import_and_is_named) {
     begin();
@@ -343,7 +343,7 @@ START_TEST(operations_are_listed_newest_first) {
 END_TEST
 
 EVD_TEST_MAIN("commands: import", an_import_adds_each_row_with_all_it_came_with,
-              a_matched_row_is_listed_and_neither_inserted_nor_merged,
+              a_matched_row_is_listed_and_not_inserted,
               the_same_study_twice_in_one_file_is_added_once_also_across_batches,
               row_999_of_1000_bad_nothing_imported_the_row_named, refused_rows_are_left_out_and_listed_when_asked_for,
               empty_rows_in_the_middle_are_reported_and_those_at_the_end_are_not,

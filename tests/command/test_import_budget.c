@@ -60,12 +60,14 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
     ids.operation = imports_begin(&imports, 1, &(struct import_file){.content = "title,doi\nA,10.1/i\nB,10.1/j\n"});
     expect_calls("CreateImport", "get membership 1\n"
                                  "get commandLedger 1\n"
+                                 "get stagedUpload 1\n"
                                  "insert commandLedger 1\n"
                                  "insert operation 1\n"
                                  "insert importBatch 1\n"
                                  "insert openOperation 1\n");
     imports_run(&imports);
     expect_view(&evd_command_get_operation, ids, "get membership 1\nget operation 1\n");
+    expect_view(&evd_command_list_citations, ids, "get membership 1\nget study 1\nscan citation 1\n");
     expect_view(&evd_command_list_operations, ids, "get membership 1\nscan operation 1\n");
     expect_view(&evd_command_list_operation_rows, ids,
                 "get membership 1\nget operation 1\nget importBatch 1\n"); /* a batch a call, at most eight a page */
@@ -125,6 +127,7 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                 "insert commandLedger 1\n"
                                                                 "insert study 2\n"
                                                                 "insert studyIdentity 2\n"
+                                                                "insert citation 2\n"
                                                                 "replace operation 1\n"
                                                                 "replace importBatch 1\n"
                                                                 "delete openOperation 1\n");
@@ -139,7 +142,9 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                "get study 2\n"
                                                                "get studyIdentity 2\n"
                                                                "scan formSession 0\n"
+                                                               "scan citation 1\n"
                                                                "scan formSession 0\n"
+                                                               "scan citation 1\n"
                                                                "insert commandLedger 1\n"
                                                                "insert importBatch 1\n"
                                                                "replace study 2\n"
@@ -150,7 +155,6 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                               "get operation 1\n"
                                                               "get importBatch 1\n"
                                                               "get openOperation 1\n"
-                                                              "get study 2\n"
                                                               "scan formSession 0\n"
                                                               "scan formSession 0\n"
                                                               "insert commandLedger 1\n"

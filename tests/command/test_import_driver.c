@@ -100,7 +100,7 @@ static void take_meanwhile(void *self, const struct evd_write *writes, size_t co
         if (writes[i].key.in == EVD_IN_STUDY_IDENTITY) {
             *taken = true;
             scripted_before_commit(house.script, NULL, NULL);
-            add_studies("{'title':'Mine','doi':'10.1/1100'}");
+            add_studies("{'title':'T1100','doi':'10.1/1100'}");
         }
 }
 
@@ -109,7 +109,7 @@ START_TEST(a_row_that_another_overtakes_is_matched) {
     begin();
     evd_uuid import = begun_rows(0, ROWS, plain);
     ck_assert(imports_step_until(&imports, &evd_command_judge_import_batch));
-    add_studies("{'title':'Mine','doi':'10.1/3'}"); /* judged as new, not applied yet */
+    add_studies("{'title':'T3','doi':'10.1/3'}"); /* judged as new, not applied yet */
     scripted_before_commit(house.script, take_meanwhile, &taken);
     imports_run(&imports);
     ck_assert(taken);

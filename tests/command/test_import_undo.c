@@ -221,7 +221,7 @@ START_TEST(touched_studies_stay_and_are_listed) {
     ck_assert_int_eq(seen(saved), EVD_OK);
     ck_assert_int_eq(seen(corrected), EVD_OK);
     ck_assert_int_eq(seen(typed_on), EVD_OK);
-    struct reply again = imports_do(&imports, next_id++, "title,doi\nT,10.1/0\nT,10.1/4\n", plain);
+    struct reply again = imports_do(&imports, next_id++, "title,doi\nT0,10.1/0\nT4,10.1/4\n", plain);
     ck_assert_int_eq(count_of(&again, "matched"), 1); /* what stayed keeps its identifiers */
     ck_assert_int_eq(count_of(&again, "added"), 1);
     reply_done(&again);
@@ -253,7 +253,7 @@ START_TEST(a_first_autosave_that_races_the_undo_keeps_its_study) {
     ck_assert_uint_eq(studies(), 1);
     json_t *rows = imports_rows(&imports, imports_id(&undo, "id"), "stayed");
     ck_assert_uint_eq(json_array_size(rows), 1);
-    struct reply again = imports_do(&imports, next_id++, "title,doi\nT,10.1/1\n", plain);
+    struct reply again = imports_do(&imports, next_id++, "title,doi\nT1,10.1/1\n", plain);
     ck_assert_int_eq(count_of(&again, "matched"), 1); /* it holds its identifier again */
     evd_uuid first = house.study;
     house.study = study;
@@ -332,7 +332,7 @@ START_TEST(a_study_that_comes_back_leaves_an_identifier_to_whoever_took_it_meanw
     ck_assert_int_eq(seen(study), EVD_NOT_FOUND);
     struct evd_ids ids = {.project = house.project};
     struct reply taken = ask_ok(&house, &evd_command_add_studies, ids, house.admin, command_id(next_id++),
-                                "{\"studies\":[{\"title\":\"Other\",\"doi\":\"10.1/1\"}]}");
+                                "{\"studies\":[{\"title\":\"T1\",\"doi\":\"10.1/1\"}]}");
     imports_run(&imports);
     struct reply undo = imports_look(&imports, imports_id(&begun, "id"));
     expect(&undo, "succeeded", 2, 1);

@@ -88,7 +88,7 @@ END_TEST
 START_TEST(a_row_that_holds_an_identifier_of_a_study_is_matched_to_it_and_changes_nothing) {
     begin();
     struct reply first = add("{'title':'T','doi':'10.1000/x'}", false);
-    static const char *const spellings[] = {"{'title':'Other','doi':'10.1000/X'}", "{'doi':'doi:10.1000/x'}",
+    static const char *const spellings[] = {"{'title':'t.','doi':'10.1000/X'}", "{'doi':'doi:10.1000/x'}",
                                             "{'doi':'https://dx.doi.org/10.1000/X','pmid':'5'}"};
     for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
         struct reply again = add(spellings[i], false);
@@ -114,7 +114,7 @@ END_TEST
 
 START_TEST(the_same_study_twice_in_one_batch_is_added_once) {
     begin();
-    struct reply reply = add("{'title':'A','doi':'10.1/a'},{'title':'B'},{'title':'A again','doi':'10.1/A'},"
+    struct reply reply = add("{'title':'A','doi':'10.1/a'},{'title':'B'},{'title':'a.','doi':'10.1/A'},"
                              "{'title':'B'},{'pmid':'7'},{'pmid':'007','customId':'c'}",
                              false);
     expect_counts(&reply, 4, 2, 0);

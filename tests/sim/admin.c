@@ -70,10 +70,12 @@ static void undo(struct sim *sim) {
 
 /* What an import may be giving at the same time. */
 static void add_studies(struct sim *sim) {
-    char doi[20];
+    char doi[20], title[20];
     struct evd_ids ids = {.project = sim->project};
-    (void)snprintf(doi, sizeof doi, "10.1/%u", sim_below(sim, IDENTIFIERS));
-    ask(sim, &evd_command_add_studies, ids, json_pack("{s:[{s:s, s:s}]}", "studies", "title", "T", "doi", doi));
+    unsigned number = sim_below(sim, IDENTIFIERS);
+    (void)snprintf(doi, sizeof doi, "10.1/%u", number);
+    (void)snprintf(title, sizeof title, "T%u", number / 2 * 2); /* odd numbers share the DOI under another title */
+    ask(sim, &evd_command_add_studies, ids, json_pack("{s:[{s:s, s:s}]}", "studies", "title", title, "doi", doi));
 }
 
 static void do_something(struct sim *sim) {

@@ -1,6 +1,6 @@
 /*
- * Imports: each identifier is of one study, each study's are its own, what an operation says of its rows is so, and
- * nobody has worked on a study that was taken away.
+ * Imports: each identifier is of studies with different titles, each study's are its own, what an operation says of its
+ * rows is so, and nobody has worked on a study that was taken away.
  */
 #include "oracle.h"
 
@@ -10,9 +10,22 @@
 
 static bool is_listed(const struct sim *sim, evd_uuid study, struct evd_text doi) {
     SIM_EACH(sim, STUDY_IDENTITY, study_identity, identity) {
-        if (evd_text_equal(identity->value, doi)) return evd_uuid_equal(identity->study, study);
+        if (!evd_text_equal(identity->value, doi)) continue;
+        for (size_t i = 0; i < identity->holders.count; i++)
+            if (evd_uuid_equal(identity->holders.items[i].study, study)) return true;
+        return evd_uuid_equal(identity->study, study);
     }
     return false;
+}
+
+static void check_holders(struct sim *sim, const struct evd_study_identity *identity) {
+    for (size_t i = 0; i < identity->holders.count; i++) {
+        const struct evd_study *study = sim_find(sim, EVD_IN_STUDY, identity->holders.items[i].study);
+        if (study == NULL || study->removed != NULL) sim_fail(sim, "a removed study shares an identifier");
+        for (size_t other = 0; other < i; other++)
+            if (evd_text_equal(identity->holders.items[i].title_key, identity->holders.items[other].title_key))
+                sim_fail(sim, "two studies have the same identifier and title");
+    }
 }
 
 static void check_identities(struct sim *sim) {
@@ -20,6 +33,7 @@ static void check_identities(struct sim *sim) {
         const struct evd_study *study = sim_find(sim, EVD_IN_STUDY, identity->study);
         bool its_own = study != NULL && study->removed == NULL && evd_text_equal(study->doi, identity->value);
         if (!its_own) sim_fail(sim, "an identifier is of a study that does not have it");
+        check_holders(sim, identity);
     }
     SIM_EACH(sim, STUDY, study, study) {
         if (study->removed == NULL && study->doi.size_bytes > 0 && !is_listed(sim, study->base.id, study->doi))

@@ -28,6 +28,7 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     else if (upload->stored_by_part != 0 && upload->stored_by_part == call->parts.committed)
         evd_import_file_advance(call, file);
     upload->stored_by_part = 0;
+    evd_call_evict_body(call);
     if (!file->is_valid || file->refusal.code != EVD_OK) return file->refusal;
     staging->size_bytes = (int64_t)file->staged_bytes;
     return evd_staging_refuse(call, staging, file->batch.number);

@@ -1,0 +1,296 @@
+/* Matching: shared identifiers, filling in, citations, and their undoing. */
+#include "../support/behind.h"
+#include "../support/imports.h"
+#include "../support/scripted_store.h"
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/study_fields.h"
+#include "evidenced/domain/study_identity.h"
+#include "evidenced/operation/job.h"
+#include "evidenced/records/keys.h"
+
+extern const struct evd_job evd_job_backfill_citations;
+
+static struct house house;
+static struct imports imports;
+static struct evd_arena arena;
+static unsigned next_id = 100;
+
+static void begin(void) {
+    house_open_scripted(&house, 0);
+    house_furnish(&house, 1, 2);
+    imports_open(&imports, &house);
+    evd_arena_init(&arena, 16 * EVD_MIB);
+}
+
+static void end(void) {
+    imports_expect_sound(&imports);
+    evd_arena_done(&arena);
+    imports_close(&imports);
+    house_close(&house);
+}
+
+static const char *copy(const json_t *object, const char *member) {
+    const char *text = json_string_value(json_object_get(object, member));
+    return evd_text_print(&arena, "%s", text == NULL ? "" : text).bytes;
+}
+
+static long long count_of(const struct reply *operation, const char *name) {
+    return json_integer_value(json_object_get(json_object_get(operation->body, "counts"), name));
+}
+
+/* Imports the file after a dry run, which must predict the counts. `expected`: "added matched refused", or NULL. */
+static evd_uuid import(const char *csv, const char *expected) {
+    evd_uuid id = evd_uuid_nil();
+    for (int run = 0; run < 2; run++) {
+        struct evd_options options = {.dry_run = run == 0, .skip_refused = true, .source = EVD_TEXT("Embase")};
+        evd_test_clock_advance(&house.clock, 1);
+        struct reply done = imports_do(&imports, next_id++, csv, options);
+        const char *counts = evd_text_print(&arena, "%lld %lld %lld", count_of(&done, "added"),
+                                            count_of(&done, "matched"), count_of(&done, "refused"))
+                                 .bytes;
+        if (expected == NULL) expected = counts;
+        ck_assert_msg(strcmp(counts, expected) == 0, "%s instead of %s for\n%.900s", counts, expected, csv);
+        id = imports_id(&done, "id");
+        reply_done(&done);
+    }
+    return id;
+}
+
+static evd_uuid undo(evd_uuid operation) {
+    struct reply begun = imports_undo(&imports, house.admin, next_id++, operation);
+    evd_uuid id = imports_id(&begun, "id");
+    reply_done(&begun);
+    imports_run(&imports);
+    return id;
+}
+
+/* A member of the first row with this result, or else of its first warning. */
+static const char *reported(evd_uuid operation, const char *result, const char *member) {
+    json_t *rows = imports_rows(&imports, operation, result);
+    const json_t *row = json_array_get(rows, 0);
+    if (json_object_get(row, member) == NULL) row = json_array_get(json_object_get(row, "warnings"), 0);
+    const char *text = copy(row, member);
+    json_decref(rows);
+    return text;
+}
+
+/* The first study that the import added, as it is now. */
+static struct evd_study *study_of(evd_uuid operation) {
+    evd_uuid id;
+    ck_assert(evd_uuid_parse(evd_text_from(reported(operation, "added", "studyId")), &id));
+    return BEHIND_READ(&house, study, id, &arena);
+}
+
+static void correct(const struct evd_study *study, const char *set, enum evd_outcome_code expected) {
+    const char *body =
+        evd_text_print(&arena, "{\"metadataVersion\":%lld,\"set\":{%s}}", (long long)study->metadata_seq, set).bytes;
+    struct reply reply =
+        ask(&house, &evd_command_correct_study, (struct evd_ids){.project = house.project, .study = study->base.id},
+            house.admin, command_id(next_id++), body);
+    ck_assert_int_eq(reply.code, expected);
+    reply_done(&reply);
+}
+
+START_TEST(records_that_share_an_identifier_match_only_by_title) {
+    begin();
+    evd_uuid first = import("title,doi\nWalking,10.1/s\n,10.1/s\n", "1 1 0");
+    evd_uuid second = import("title,doi\nSleep,10.1/s\nSalt,10.1/s\nSLEEP.,10.1/s\n,10.1/s\n", "2 1 1");
+    ck_assert_str_eq(reported(second, "added", "code"), "sharedIdentifier");
+    ck_assert_str_eq(reported(second, "matched", "title"), "SLEEP.");
+    ck_assert_str_eq(reported(second, "refused", "code"), "ambiguousMatch");
+    (void)undo(first);
+    ck_assert_ptr_nonnull(study_of(first)->removed);
+    correct(study_of(second), "\"title\":\"Rest\"", EVD_OK);
+    (void)import("title,doi\nRest,10.1/s\nSalt,10.1/s\nWalking,10.1/s\n", "1 2 0");
+    evd_uuid other = import("title\nSalt\n", "1 0 0");
+    correct(study_of(other), "\"doi\":\"10.1/s\"", EVD_VALIDATION_FAILED);
+    correct(study_of(other), "\"doi\":\"10.1/s\",\"title\":\"Sugar\"", EVD_OK);
+    end();
+}
+END_TEST
+
+START_TEST(a_match_fills_empty_fields_and_undo_empties_those_not_corrected) {
+    begin();
+    evd_uuid first = import("title,doi,year\nWalking,10.1/w,2019\n", "1 0 0");
+    evd_uuid second =
+        import("title,doi,pmid,year,abstract,journal\nWalking,10.1/w,7,2020,Text,\nWalking,,7,,,BMJ\n", "0 2 0");
+    const struct evd_study *study = study_of(first);
+    ck_assert(study->year == 2019 && study->metadata_seq > 0 && evd_text_equal(study->abstract, EVD_TEXT("Text")));
+    struct reply cited =
+        ask_ok(&house, &evd_command_list_citations, (struct evd_ids){.project = house.project, .study = study->base.id},
+               person(1), command_id(0), NULL);
+    const json_t *items = json_object_get(cited.body, "items"), *match = json_array_get(items, 1);
+    ck_assert_uint_eq(json_array_size(items), 3);
+    ck_assert_str_eq(copy(match, "source"), "Embase");
+    ck_assert_int_eq(json_integer_value(json_object_get(json_object_get(match, "record"), "year")), 2020);
+    ck_assert_str_eq(json_string_value(json_array_get(json_object_get(match, "filled"), 1)), "abstract");
+    reply_done(&cited);
+    correct(study, "\"journal\":\"Lancet\"", EVD_OK);
+    (void)undo(second);
+    study = study_of(first);
+    ck_assert(study->abstract.bytes == NULL && study->pmid.bytes == NULL &&
+              evd_text_equal(study->journal, EVD_TEXT("Lancet")));
+    (void)import("title,pmid\nWalking,7\n", "1 0 0");
+    end();
+}
+END_TEST
+
+START_TEST(undo_hands_a_field_to_another_import_that_gave_it) {
+    begin();
+    evd_uuid first = import("title,doi\nWalking,10.1/w\n", "1 0 0");
+    evd_uuid second = import("title,doi,pmid,abstract\nWalking,10.1/w,7,One\n", "0 1 0");
+    evd_uuid third = import("title,pmid,abstract\nWalking,7,Two\n", "0 1 0");
+    (void)undo(second);
+    ck_assert(evd_text_equal(study_of(first)->abstract, EVD_TEXT("Two")) && study_of(first)->pmid.bytes != NULL);
+    (void)undo(third);
+    ck_assert(study_of(first)->abstract.bytes == NULL && study_of(first)->pmid.bytes == NULL);
+    end();
+}
+END_TEST
+
+START_TEST(a_record_that_links_two_duplicates_matches_with_a_warning) {
+    begin();
+    evd_uuid done = import("title,doi,pmid\nWalking,10.1/w,\nWalking,,7\nWalking,10.1/w,7\n", "2 1 0");
+    ck_assert_str_eq(reported(done, "matched", "code"), "matchesTwoStudies");
+    end();
+}
+END_TEST
+
+START_TEST(a_record_without_identifiers_matches_only_an_exact_repeat) {
+    static const char csv[] = "title,year\nEditorial,1995\nEditorial,1998\nEditorial,1995\n";
+    begin();
+    (void)undo(import(csv, "2 1 0"));
+    evd_uuid first = import(csv, "2 1 0");
+    (void)import(csv, "0 3 0");
+    ck_assert_str_eq(reported(undo(first), "stayed", "code"), "matchedSince");
+    end();
+}
+END_TEST
+
+START_TEST(a_locked_study_is_neither_filled_nor_emptied_nor_removed) {
+    begin();
+    evd_uuid first = import("title,doi\nWalking,10.1/w\n", "1 0 0"),
+             second = import("title,doi,year\nWalking,10.1/w,2019\n", "0 1 0");
+    struct evd_study *study = study_of(first);
+    study->bulk_lock = &(struct evd_bulk_lock){.operation = person(9), .since = 1};
+    BEHIND_REPLACE(&house, study, study);
+    int64_t version = study_of(first)->base.version;
+    ck_assert_str_eq(reported(import("title,doi,pmid\nWalking,10.1/w,7\n", "0 1 0"), "matched", "code"), "studyLocked");
+    ck_assert_str_eq(reported(undo(second), "stayed", "code"), "studyLocked");
+    ck_assert_str_eq(reported(undo(first), "stayed", "code"), "studyLocked");
+    ck_assert_int_eq(study_of(first)->base.version, version);
+    end();
+}
+END_TEST
+
+static void match_meanwhile(void *self, const struct evd_write *writes, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        if (writes[i].key.in != EVD_IN_STUDY) continue;
+        scripted_before_commit(house.script, NULL, NULL);
+        struct reply reply = ask_ok(&house, &evd_command_add_studies, (struct evd_ids){.project = house.project},
+                                    house.admin, command_id(next_id++), self);
+        reply_done(&reply);
+    }
+}
+
+START_TEST(a_match_that_races_the_undo_keeps_the_study) {
+    char batch[] = "{\"studies\":[{\"doi\":\"10.1/w\"}]}";
+    begin();
+    evd_uuid first = import("title,doi\nWalking,10.1/w\n", "1 0 0");
+    scripted_before_commit(house.script, match_meanwhile, batch);
+    ck_assert_str_eq(reported(undo(first), "stayed", "code"), "matchedSince");
+    end();
+}
+END_TEST
+
+START_TEST(an_older_study_gets_a_citation_and_matches_its_record_again) {
+    begin();
+    evd_uuid first = import("title,year\nEditorial,1995\n", "1 0 0"), id = study_of(first)->base.id;
+    struct evd_study_row row = evd_study_row_of(study_of(first));
+    behind_lose(&house, EVD_IN_CITATION, id);
+    behind_lose(&house, EVD_IN_STUDY_FINGERPRINT, evd_study_row_fingerprint(&row, house.project, EVD_FIELDS_ALL));
+    struct asked *job = asked_new(&house, evd_job_backfill_citations.command,
+                                  (struct evd_ids){.project = house.project}, house.admin, command_id(0), NULL);
+    asked_go(job);
+    asked_await(job);
+    asked_drop(job);
+    ck_assert(evd_text_equal(BEHIND_READ(&house, citation, id, &arena)->source, EVD_TEXT("Embase")));
+    ck_assert_int_eq(study_of(first)->base.version, 1);
+    (void)import("title,year\nEditorial,1995\n", "0 1 0");
+    end();
+}
+END_TEST
+
+START_TEST(a_match_recorded_before_citations_existed_keeps_the_study_until_it_is_undone) {
+    begin();
+    evd_uuid first = import("title,doi\nWalking,10.1/w\n", "1 0 0"),
+             second = import("title,doi\nWalking,10.1/w\n", "0 1 0");
+    behind_lose(&house, EVD_IN_CITATION, evd_made_id("study", house.project, second, 2));
+    struct evd_study_identity *identity = BEHIND_READ(
+        &house, study_identity, evd_study_identity_id(house.project, EVD_IDENTITY_DOI, EVD_TEXT("10.1/w")), &arena);
+    identity->matched_by = evd_uuid_part(&second);
+    BEHIND_REPLACE(&house, study_identity, identity);
+    ck_assert_str_eq(reported(undo(first), "stayed", "code"), "matchedSince");
+    (void)undo(second);
+    ck_assert_str_eq(reported(undo(first), "removed", "title"), "Walking");
+    end();
+}
+END_TEST
+
+START_TEST(an_identifier_at_its_limit_refuses_further_holders) {
+    struct evd_buffer csv;
+    begin();
+    evd_buffer_init(&csv, &arena, 0);
+    evd_buffer_print(&csv, "title,doi\n");
+    for (int i = 0; i <= EVD_LIMIT_IDENTITY_HOLDERS; i++)
+        evd_buffer_print(&csv, "%d,10.1/s\n", i);
+    evd_buffer_add_byte(&csv, 0);
+    struct reply done =
+        imports_do(&imports, 1, evd_buffer_text(&csv).bytes, (struct evd_options){.skip_refused = true});
+    ck_assert_int_eq(count_of(&done, "added"), EVD_LIMIT_IDENTITY_HOLDERS);
+    ck_assert_str_eq(reported(imports_id(&done, "id"), "refused", "code"), "tooManyHolders");
+    reply_done(&done);
+    end();
+}
+END_TEST
+
+static const char *random_csv(unsigned *seed) {
+    static const char *const cells[][4] = {{"", "Walking", "Sleep", "Salt"},
+                                           {"", "", "10.1/a", "10.1/b"},
+                                           {"", "", "1", "2"},
+                                           {"", "", "", "c"},
+                                           {"", "", "One", "Two"}};
+    const char *csv = "title,doi,pmid,customId,abstract";
+    for (unsigned i = 0; i < 6 * 5; i++)
+        csv = evd_text_print(&arena, "%s%c%s", csv, i % 5 == 0 ? '\n' : ',', cells[i % 5][rand_r(seed) % 4]).bytes;
+    return csv;
+}
+
+START_TEST(random_imports_stay_consistent_and_undo_completely) {
+    begin();
+    for (unsigned round = 0, seed = 1; round < 25; round++) {
+        evd_uuid done[3];
+        for (size_t i = 0; i < 3; i++)
+            done[i] = import(random_csv(&seed), NULL);
+        for (size_t i = 0; i < 6; i++) { /* the second pass removes what stayed for another import */
+            imports_expect_sound(&imports);
+            struct reply begun = imports_undo(&imports, house.admin, next_id++, done[(round + i) % 3]);
+            reply_done(&begun);
+            imports_run(&imports);
+        }
+        ck_assert_uint_eq(behind_count(&house, EVD_INDEX_studies, NULL, 0), 2);
+    }
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_match_only_by_title,
+              a_match_fills_empty_fields_and_undo_empties_those_not_corrected,
+              undo_hands_a_field_to_another_import_that_gave_it,
+              a_record_that_links_two_duplicates_matches_with_a_warning,
+              a_record_without_identifiers_matches_only_an_exact_repeat,
+              a_locked_study_is_neither_filled_nor_emptied_nor_removed, a_match_that_races_the_undo_keeps_the_study,
+              an_older_study_gets_a_citation_and_matches_its_record_again,
+              a_match_recorded_before_citations_existed_keeps_the_study_until_it_is_undone,
+              an_identifier_at_its_limit_refuses_further_holders, random_imports_stay_consistent_and_undo_completely)
