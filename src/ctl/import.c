@@ -9,6 +9,8 @@
 
 #include <unistd.h>
 
+enum { STAGING_SECONDS = 900 }; /* the service stores the whole file before it responds */
+
 static const struct {
     const char *word, *type, *endings[3];
 } formats[] = {{"csv", "text/csv", {".csv"}},
@@ -20,7 +22,7 @@ static bool ends_with(const char *name, const char *ending) {
     return ending_bytes > 0 && name_bytes > ending_bytes && strcasecmp(name + name_bytes - ending_bytes, ending) == 0;
 }
 
-/* NULL: neither --format nor the name says. */
+/* Only a hint: the service detects the format. */
 static const char *type_of(const struct evd_ctl *ctl) {
     const char *word = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT), *name = ctl->operands[0];
     for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
@@ -29,13 +31,13 @@ static const char *type_of(const struct evd_ctl *ctl) {
             word == NULL && (ends_with(name, formats[i].endings[0]) || ends_with(name, formats[i].endings[1]));
         if (by_word || by_name) return formats[i].type;
     }
-    return NULL;
+    return "application/octet-stream";
 }
 
 static const char *import_path(struct evd_ctl *ctl) {
     struct evd_buffer path;
-    const char *delimiter = evd_ctl_value(ctl, EVD_CTL_OPTION_DELIMITER), *label,
-               *source = evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE);
+    static const enum evd_ctl_option texts[] = {EVD_CTL_OPTION_SOURCE, EVD_CTL_OPTION_ENCODING, EVD_CTL_OPTION_SHEET};
+    const char *delimiter = evd_ctl_value(ctl, EVD_CTL_OPTION_DELIMITER), *label, *mapping;
     evd_buffer_init(&path, &ctl->arena, 0);
     evd_buffer_add_text(&path, evd_text_from(evd_ctl_path(ctl, EVD_CTL_PATH_IMPORT, NULL)));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN)) evd_ctl_query(&path, "dryRun", EVD_TEXT("true"));
@@ -43,7 +45,11 @@ static const char *import_path(struct evd_ctl *ctl) {
     if (delimiter != NULL) evd_ctl_query(&path, "delimiter", evd_text_from(delimiter));
     for (size_t i = 0; (label = evd_ctl_value_at(ctl, EVD_CTL_OPTION_LABEL, i)) != NULL; i++)
         evd_ctl_query(&path, "label", evd_text_from(label));
-    if (source != NULL) evd_ctl_query(&path, "source", evd_text_from(source));
+    for (size_t i = 0; (mapping = evd_ctl_value_at(ctl, EVD_CTL_OPTION_MAP, i)) != NULL; i++)
+        evd_ctl_query(&path, "map", evd_text_from(mapping));
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        if (evd_ctl_has(ctl, texts[i]))
+            evd_ctl_query(&path, evd_ctl_options[texts[i]].name, evd_text_from(evd_ctl_value(ctl, texts[i])));
     evd_buffer_add_byte(&path, '\0');
     return evd_buffer_text(&path).bytes;
 }
@@ -55,20 +61,16 @@ static enum evd_ctl_exit run_and_tell(struct evd_ctl *ctl, const struct evd_ctl_
 }
 
 static enum evd_ctl_exit import(struct evd_ctl *ctl) {
-    const char *type = type_of(ctl);
-    if (type == NULL)
-        return evd_ctl_misuse(ctl, "What FILE holds cannot be told from its name: say --format csv, tsv or ris.");
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_IMPORT, NULL, NULL);
     call.path = import_path(ctl);
-    call.content_type = type;
+    call.content_type = type_of(ctl);
+    call.silence_s = STAGING_SECONDS;
     call.is_file = true;
     enum evd_ctl_exit status = evd_ctl_file_open(ctl, ctl->operands[0], &call.file, &call.file_bytes);
     if (status != EVD_CTL_DONE) return status;
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     status = run_and_tell(ctl, &call, is_dry ? "Checking" : "Importing");
     (void)close(call.file);
-    if (status == EVD_CTL_REFUSED && !evd_ctl_has(ctl, EVD_CTL_OPTION_SKIP_REFUSED))
-        evd_ctl_add(ctl, "Correct the file; or leave refused rows out with --skip-refused.");
     return status;
 }
 
@@ -79,14 +81,14 @@ const struct evd_ctl_verb evd_ctl_verb_import = {
     .least = 1,
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORMAT) | EVD_CTL_TAKES(DELIMITER) |
-             EVD_CTL_TAKES(LABEL) | EVD_CTL_TAKES(SOURCE) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(SKIP_REFUSED),
+             EVD_CTL_TAKES(LABEL) | EVD_CTL_TAKES(SOURCE) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(SKIP_REFUSED) |
+             EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(ENCODING) | EVD_CTL_TAKES(SHEET),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Import references from a CSV, TSV or RIS file.",
-    .details =
-        "Prints the operation's id, how many references were added, matched a study that is there already, or "
-        "were refused, and the first of those rows. All or nothing, but for --skip-refused. Of a match nothing is "
-        "kept: import the file that has the most identifiers first. Numbers of your own go in a column customId. "
-        "FILE - is standard input. A file that is called list, show or undo is ./list, ./show or ./undo.",
+    .summary = "Import references from a file.",
+    .details = "Reads CSV, TSV, XLSX, RIS, PubMed, EndNote, Web of Science and BibTeX. Prints the operation's id, how "
+               "the file was read, how many records were added, matched or refused, and the first rows that need "
+               "attention. A match fills in the study's empty fields. All or nothing, unless --skip-refused is given. "
+               "FILE - is standard input. A file that is called list, show or undo is ./list, ./show or ./undo.",
     .example = "evidencectl import references.csv --dry-run",
     .run = import,
 };
@@ -126,7 +128,7 @@ const struct evd_ctl_verb evd_ctl_verb_import_show = {
     .most = 1,
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Show how far an import is or what came of it, with every row that was not added.",
+    .summary = "Show how far an import is or what came of it, with every row that needs attention.",
     .run = show,
 };
 

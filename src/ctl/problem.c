@@ -140,6 +140,11 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     tell_errors(ctl, answer->json);
     if (strcmp(outcome, "CommandDigestMismatch") == 0)
         evd_ctl_add(ctl, "Leave --key out to ask for something new.");
+    else if (json_is_true(json_object_get(answer->json, "skippable")))
+        evd_ctl_add(ctl, "Correct the file; or leave refused rows out with --skip-refused.");
+    else if (strcmp(evd_ctl_member(json_array_get(json_object_get(answer->json, "errors"), 0), "code"),
+                    "noKnownColumn") == 0)
+        evd_ctl_add(ctl, "To map a column, add --map COLUMN=FIELD, as in --map Heading=title.");
     else if (strcmp(reason, "permission") == 0)
         evd_ctl_add(ctl, "Ask as a member whose role may: --server with their token.");
 }

@@ -120,9 +120,10 @@ END_TEST
 
 START_TEST(row_999_of_1000_bad_nothing_imported_the_row_named) {
     begin();
-    char *csv = imports_csv(0, 1000), *bad = strstr(csv, "10.1/997"); /* the 998th row of data, the 999th of the file */
+    char *csv = imports_csv(0, 1000),
+         *bad = strstr(csv, "T997,10.1/997"); /* the 998th row of data, the 999th of the file */
     ck_assert_ptr_nonnull(bad);
-    memcpy(bad, "nonsense", 8);
+    memcpy(bad, "    ,nonsense", 13);
     struct import_file file = {.content = csv};
     struct reply refused = imports_ask(&imports, house.admin, 1, &file);
     ck_assert_int_eq(refused.code, EVD_VALIDATION_FAILED);
@@ -144,19 +145,20 @@ END_TEST
 START_TEST(refused_rows_are_left_out_and_listed_when_asked_for) {
     begin();
     struct reply done =
-        imports_do(&imports, 1, "title,doi,year\nT,nonsense,\nU,10.1/u,\n,,2020\nV,,soon\n,10.1/w,2020\n", skipping);
-    expect(&done, "succeeded", 2, 0, 3);
+        imports_do(&imports, 1, "title,doi,year\n,nonsense,\nU,10.1/u,\n,,2020\nV,,soon\n,10.1/w,2020\n", skipping);
+    expect(&done, "succeeded", 3, 0, 2);
     json_t *rows = imports_rows(&imports, imports_id(&done, "id"), NULL);
     static const char *const codes[] = {"malformedIdentifier", "neitherTitleNorIdentifier", "malformedYear"};
     static const int places[] = {2, 4, 5};
     ck_assert_uint_eq(json_array_size(rows), 3);
     for (size_t i = 0; i < 3; i++) {
         const json_t *row = json_array_get(rows, i);
-        ck_assert_str_eq(json_string_value(json_object_get(row, "code")), codes[i]);
+        const json_t *why = i < 2 ? row : json_array_get(json_object_get(row, "warnings"), 0);
+        ck_assert_str_eq(json_string_value(json_object_get(why, "code")), codes[i]);
         ck_assert_int_eq(json_integer_value(json_object_get(row, "place")), places[i]);
-        ck_assert_ptr_nonnull(json_string_value(json_object_get(row, "sentence")));
+        ck_assert_ptr_nonnull(json_string_value(json_object_get(why, "sentence")));
     }
-    ck_assert_uint_eq(studies(), 2);
+    ck_assert_uint_eq(studies(), 3);
     json_decref(rows);
     reply_done(&done);
     end();

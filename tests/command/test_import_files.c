@@ -178,11 +178,11 @@ START_TEST(a_file_that_cannot_be_read_is_refused_whole_also_when_refused_rows_ar
                  {{.content = "title\n\n\n"}, "empty"},
                  {{.content = "colour;shape\nred;round\n"}, "noKnownColumn"},
                  {{.content = "title\nT\0\n", .size_bytes = 9}, "nulByte"},
-                 {{.content = "title\nT\n\xFF\n"}, "invalidUtf8"},
+                 {{.content = "\xEF\xBB\xBFtitle\nT\n\xFF\n"}, "invalidUtf8"},
                  {{.content = "\xFF\xFEt"}, "utf16"},
                  {{.content = "title\n\"T\n"}, "unterminatedQuote"},
                  {{.content = "TY  - JOUR\n", .media = EVD_MEDIA_CSV}, "noKnownColumn"},
-                 {{.content = "title\nT\n", .media = EVD_MEDIA_RIS}, "noRecord"},
+                 {{.content = "plain text\n", .media = EVD_MEDIA_RIS}, "noRecord"},
                  {{.content = "title\nT\n", .options = {.labels = &missing, .label_count = 1}}, "unknownColumn"}};
     begin();
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
@@ -212,7 +212,7 @@ END_TEST
 
 START_TEST(a_bad_byte_is_named_by_its_row_and_column) {
     begin();
-    struct import_file file = {.content = "title,doi\nA,10.1/a\nB\xFF,10.1/b\n"};
+    struct import_file file = {.content = "\xEF\xBB\xBFtitle,doi\nA,10.1/a\nB\xFF,10.1/b\n"};
     struct reply reply = refusal_of(&file, "invalidUtf8");
     ck_assert_int_eq(json_integer_value(member_of(&reply, "row")), 3);
     ck_assert_str_eq(json_string_value(member_of(&reply, "column")), "title");

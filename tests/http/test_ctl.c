@@ -293,7 +293,7 @@ static const struct {
     {"form publish --form " NOBODY, 4, "NotFound"},
     {"form show nonsense", 2, "FORM is a UUID"},
     {"form show " NOBODY, 4, "NotFound"},
-    {"import @/form.json", 2, "--format csv, tsv or ris"},
+    {"import @/form.json", 3, "ValidationFailed"},
     {"import @/missing.csv", 1, "missing.csv: No such file"},
     {"import @/form.json --format word", 2, "--format is one of: csv tsv ris."},
     {"import show x", 2, "OPERATION is a UUID"},

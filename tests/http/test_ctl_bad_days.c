@@ -316,8 +316,7 @@ START_TEST(an_import_refused_at_the_door_lists_every_error) {
     ck_assert_str_eq(ctl.err, "evidencectl: ValidationFailed: The header is ambiguous.\n"
                               "  Comma or semicolon? (ambiguousDelimiter): comma, semicolon\n"
                               "  row 7, column doi: No DOI. (malformedIdentifier)\n"
-                              "  and 2 more; --json shows all that were told\n"
-                              "  Correct the file; or leave refused rows out with --skip-refused.\n");
+                              "  and 2 more; --json shows all that were told\n");
     stub_close(&stub);
     stub_done(&stub);
 }

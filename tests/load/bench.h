@@ -228,7 +228,7 @@ uint16_t bench_process_port(const struct bench_process *process);
 clockid_t bench_process_processor(const struct bench_process *process);
 
 struct bench_figures {
-    double resident_mib;
+    double resident_mib, peak_mib;
     unsigned threads, descriptors; /* without the store's files, of which more data needs more */
 };
 struct bench_figures bench_process_figures(const struct bench_process *process);
@@ -346,6 +346,12 @@ struct bench_importer;
 struct bench_importer *bench_importer_new(struct bench_process *process, const struct bench_project *project);
 void bench_importer_free(struct bench_importer *importer);
 struct bench_side bench_importer_side(struct bench_importer *importer);
+
+/** A CSV file of distinct records with abstracts. To be freed. */
+char *bench_import_csv(unsigned rows);
+
+/** Measure the import-scale rows, on a daemon of their own. */
+void bench_import_scale(const struct bench_setting *setting);
 
 struct bench_rows;
 

@@ -13,7 +13,7 @@ static void ask_once(const struct bench_process *process, unsigned who, const st
     bench_connection_ask(connection, request);
     while (!bench_connection_receive(connection, 0)) {
     }
-    if (bench_connection_status(connection) != 200) bench_fail("%s answered %s", request->path, connection->answer);
+    if (bench_connection_status(connection) / 100 != 2) bench_fail("%s answered %s", request->path, connection->answer);
     struct evd_text answer = bench_connection_body(connection);
     *ret_answer = strndup(answer.bytes, answer.size_bytes);
     if (*ret_answer == NULL) bench_fail("out of memory");

@@ -37,21 +37,27 @@ struct bench_importer {
     char *csv;
 };
 
-static size_t write_file(struct bench_importer *importer) {
+static size_t write_file(struct bench_importer *importer, unsigned rows) {
     static const char header[] = "title,authors,year,journal,doi,pmid,abstract\n";
     char *at = importer->csv;
     memcpy(at, header, sizeof header);
     at += sizeof header - 1;
-    for (unsigned i = 0; i < BENCH_IMPORT_ROWS; i++) {
+    for (unsigned i = 0; i < rows; i++) {
         write_row(importer->next_row++, at);
         at += strlen(at);
     }
     return (size_t)(at - importer->csv);
 }
 
+char *bench_import_csv(unsigned rows) {
+    struct bench_importer importer = {.next_row = FIRST_ROW, .csv = bench_alloc((size_t)ROW_BYTES * (rows + 1))};
+    (void)write_file(&importer, rows);
+    return importer.csv;
+}
+
 static int64_t import_once(struct bench_importer *importer) {
     char *answer, expected[40];
-    struct evd_text file = {importer->csv, write_file(importer)};
+    struct evd_text file = {importer->csv, write_file(importer, BENCH_IMPORT_ROWS)};
     int64_t begun_ns = bench_now_ns();
     bench_http_send_file(importer->process, importer->path, file, &answer);
     int64_t took_ns = bench_now_ns() - begun_ns;

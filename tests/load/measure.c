@@ -268,5 +268,6 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_row("resident-after", bench_process_figures(bench.process).resident_mib, "MiB", NAN, NAN, NAN);
     bench_process_stop(bench.process);
     bench_inside_close(bench.inside);
+    bench_import_scale(setting);
     return true;
 }

@@ -187,6 +187,7 @@ static unsigned count_descriptors(const struct bench_process *process) {
 
 struct bench_figures bench_process_figures(const struct bench_process *process) {
     return (struct bench_figures){.resident_mib = status_of(process, "VmRSS:") / 1024,
+                                  .peak_mib = status_of(process, "VmHWM:") / 1024,
                                   .threads = (unsigned)status_of(process, "Threads:"),
                                   .descriptors = count_descriptors(process)};
 }

@@ -61,6 +61,9 @@ static const struct target {
                {"complete-many-10", "rate, of its floor's", RATIO, true, 0.60},
                {"complete-many-10-p95", "ms", VALUE, false, 300},
                {"get-study-10", "rate, of its floor's", RATIO, true, 0.50},
+               {"import-scale", "time per row, relative to a tenth of the rows", RATIO, false, 1.3},
+               {"import-scale-memory", "MiB", VALUE, false, 400},
+               {"import-scale-save-p99", "relative to no import", RATIO, false, 2},
                {"resident-idle", "MiB", VALUE, false, 64},
                {"memory-save-200", "KiB", VALUE, false, 256}};
 

@@ -22,11 +22,17 @@ export type FollowOptions = Patience & {
 };
 
 export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onId'> & {
-  /** `text/csv`, `text/tab-separated-values` or `application/x-research-info-systems`; by the file's name when left out. */
+  /** Only a hint: the service detects the format from the content. */
   mediaType?: string;
   dryRun?: boolean;
   skipRefused?: boolean;
   delimiter?: 'comma' | 'semicolon' | 'tab';
+  /** The field to read from a column or tag, as `{ Heading: 'title', Notes: 'ignore' }`. */
+  columns?: Readonly<Record<string, keyof Schemas['StudyRow'] | 'ignore'>>;
+  /** Detected unless given. */
+  encoding?: string;
+  /** Of a workbook; detected unless given. */
+  sheet?: string;
   /** Columns to carry along with each study. */
   labels?: readonly string[];
   /** Where the file comes from, as `Embase, 2026-03-01`; the operation keeps it beside its counts. */
@@ -64,8 +70,9 @@ export class Operations {
    * a lost answer is the same import, not a second one.
    */
   async importFile(project: string, file: Blob | string, options: ImportOptions = {}): Promise<OperationResult> {
-    const { dryRun, skipRefused, delimiter, labels, source, mediaType = mediaTypeOf(file), onProgress, ...others } = options;
-    const path = pathOf('/v1/projects/{project}/imports', { project }, { dryRun, skipRefused, delimiter, label: labels, source });
+    const { dryRun, skipRefused, delimiter, labels, source, columns, encoding, sheet, mediaType = mediaTypeOf(file), onProgress, ...others } = options;
+    const map = Object.entries(columns ?? {}).map(([column, field]) => `${column}=${field}`);
+    const path = pathOf('/v1/projects/{project}/imports', { project }, { dryRun, skipRefused, delimiter, label: labels, source, map, encoding, sheet });
     const mark = markOf(file);
     const begun: Result<OperationView> = await this.#commands.sendAs('POST', path, file, {
       attemptMs: UPLOAD_MS, patienceMs: UPLOAD_MS, ...others, headers: { 'Content-Type': mediaType },

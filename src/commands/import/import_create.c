@@ -12,13 +12,17 @@ struct upload {
     uint64_t stored_by_part; /* the part, from 1, whose last attempt wrote the current batch; 0: none */
 };
 
+static struct evd_outcome create_parse(struct evd_call *call) {
+    struct upload *upload = call->parts.state = EVD_NEW(call->arena, struct upload);
+    return evd_import_file_init(call, &upload->file);
+}
+
 static void create_read(struct evd_call *call) {
     evd_staging_read(call, EVD_CALL_STATE(call, evd_staging));
 }
 
 /* The file is read here, after the permission check. A retried part keeps its batch. */
 static struct evd_outcome create_refuse(struct evd_call *call) {
-    if (call->parts.state == NULL) call->parts.state = EVD_NEW(call->arena, struct upload);
     struct upload *upload = call->parts.state;
     struct evd_import_file *file = &upload->file;
     struct evd_staging *staging = call->state;
@@ -48,7 +52,8 @@ static void begin_operation(struct evd_call *call, const struct evd_import_file 
                                       .row_count = file->row_count,
                                       .dry_run = call->options.dry_run,
                                       .skip_refused = call->options.skip_refused,
-                                      .source = call->options.source};
+                                      .source = call->options.source,
+                                      .report = evd_import_file_report(call, file)};
     struct evd_open_operation open = {.base.id = call->made, .operation = call->made, .project = call->ids.project};
     EVD_INSERT_RECORD(call, operation, &operation);
     EVD_INSERT_RECORD(call, open_operation, &open);
@@ -76,11 +81,12 @@ const struct evd_command evd_command_create_import = {
     .needs = EVD_CAN_ADMINISTER,
     .commit = EVD_COMMIT_OPERATION,
     .scope = EVD_WRITES_OPERATION,
-    .query = EVD_QUERY(EVD_FILE_PARAMETERS),
+    .query = EVD_QUERY(EVD_FILE_PARAMETERS, &evd_parameter_map, &evd_parameter_encoding, &evd_parameter_sheet),
     .references = true,
     .body_limit_bytes = EVD_LIMIT_IMPORT_BODY_BYTES,
     .answer = &evd_type_operation_view,
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
+    .parse = create_parse,
     .read = create_read,
     .refuse = create_refuse,
     .derive = create_derive,

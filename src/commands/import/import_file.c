@@ -9,16 +9,47 @@
 
 enum { READER_ARENA, ROW_ARENA, BATCH_ARENA };               /* of call->parts */
 enum { ROW_BYTES = 200, TEXT_BYTES = 28, LABEL_BYTES = 48 }; /* estimated overhead in a stored batch */
-enum { VALIDATED_BYTES = 4 * EVD_MIB, SENTENCE_BYTES = 500, REPORTED_TITLE_BYTES = 200 };
+enum {
+    VALIDATED_BYTES = 4 * EVD_MIB,
+    SENTENCE_BYTES = 500,
+    REPORTED_TITLE_BYTES = 200,
+    REPORTED_COLUMN_BYTES = 100,
+    MAPPINGS = 50
+};
 
-static enum evd_reference_format format_of(enum evd_media media) {
-    switch (media) {
-    case EVD_MEDIA_TSV: return EVD_REFERENCE_TSV;
-    case EVD_MEDIA_RIS: return EVD_REFERENCE_RIS;
-    case EVD_MEDIA_CSV:
-    case EVD_MEDIA_JSON: break;
+const struct evd_parameter evd_parameter_map = {.name = "map", .max = EVD_LIMIT_NAME_BYTES, .max_count = MAPPINGS};
+const struct evd_parameter evd_parameter_encoding = {.name = "encoding", .max = 40};
+const struct evd_parameter evd_parameter_sheet = {.name = "sheet", .max = EVD_LIMIT_NAME_BYTES};
+
+static struct evd_text text_argument(const struct evd_call *call, const struct evd_parameter *parameter) {
+    struct evd_argument argument = evd_call_argument(call, parameter);
+    return argument.count == 0 ? (struct evd_text){0} : argument.texts[0];
+}
+
+struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import_file *file) {
+    struct evd_argument map = evd_call_argument(call, &evd_parameter_map);
+    struct evd_column_mapping *mappings = EVD_NEW_ARRAY(call->arena, struct evd_column_mapping, map.count);
+    for (size_t i = 0; i < map.count; i++) {
+        struct evd_text text = map.texts[i];
+        const char *equals = memrchr(text.bytes, '=', text.size_bytes); /* a column's name may contain one too */
+        size_t at = equals == NULL ? 0 : (size_t)(equals - text.bytes);
+        if (at == 0 || at + 1 == text.size_bytes)
+            return (struct evd_outcome){.code = EVD_MALFORMED,
+                                        .detail = EVD_TEXT("`map` must be COLUMN=FIELD, as in `Heading=title`."),
+                                        .members = EVD_TEXT("\"parameter\":\"map\"")};
+        mappings[i] = (struct evd_column_mapping){{text.bytes, at}, {equals + 1, text.size_bytes - at - 1}};
     }
-    return EVD_REFERENCE_CSV;
+    file->options = (struct evd_reference_options){.encoding = text_argument(call, &evd_parameter_encoding),
+                                                   .sheet = text_argument(call, &evd_parameter_sheet),
+                                                   .mappings = mappings,
+                                                   .mapping_count = map.count,
+                                                   .delimiter = call->options.delimiter,
+                                                   .labels = call->options.labels,
+                                                   .label_count = call->options.label_count};
+    if (call->media == EVD_MEDIA_TSV) file->options.format = EVD_REFERENCE_TSV;
+    if (call->media == EVD_MEDIA_RIS) file->options.format = EVD_REFERENCE_RIS;
+    call->parts.arenas[READER_ARENA].cap_bytes = EVD_TABLE_READER_BYTES;
+    return evd_ok();
 }
 
 static void add_member(struct evd_buffer *out, const char *name, struct evd_text value) {
@@ -59,13 +90,10 @@ static void read_row(struct evd_call *call, struct evd_import_file *file) {
 static void open_file(struct evd_call *call, struct evd_import_file *file) {
     struct evd_arena *arenas = call->parts.arenas;
     struct evd_table_refusal refusal;
-    struct evd_reference_options options = {.format = format_of(call->media),
-                                            .delimiter = call->options.delimiter,
-                                            .labels = call->options.labels,
-                                            .label_count = call->options.label_count};
     evd_arena_reset(&arenas[READER_ARENA]);
     evd_errors_init(&file->row_errors, call->arena);
-    if (evd_references_open(call->body, &options, &arenas[READER_ARENA], &arenas[ROW_ARENA], &file->reader, &refusal))
+    if (evd_references_open(call->body, &file->options, &arenas[READER_ARENA], &arenas[ROW_ARENA], &file->reader,
+                            &refusal))
         read_row(call, file);
     else
         refuse_file(call, file, &refusal);
@@ -81,6 +109,8 @@ static size_t row_bytes(const struct evd_reference_row *row) {
         bytes += text_bytes(evd_study_row_text(&row->study, i));
     for (size_t i = 0; i < row->label_count; i++)
         bytes += LABEL_BYTES + row->labels[i].name.size_bytes + row->labels[i].value.size_bytes;
+    for (size_t i = 0; i < row->warning_count; i++)
+        bytes += LABEL_BYTES + text_bytes(row->warnings[i].message) + text_bytes(row->warnings[i].name);
     return bytes;
 }
 
@@ -111,6 +141,14 @@ static struct evd_import_row import_row_of(struct evd_reference_row *row) {
 /* Encoding and decoding makes a deep copy. */
 static void add_row(struct evd_arena *arena, struct evd_import_file *file) {
     struct evd_import_row row = import_row_of(&file->row);
+    row.warnings.count = file->row.warning_count;
+    row.warnings.items = EVD_NEW_ARRAY(arena, struct evd_import_warning, row.warnings.count);
+    for (size_t i = 0; i < row.warnings.count; i++) {
+        const struct evd_table_refusal *warning = &file->row.warnings[i];
+        row.warnings.items[i] = (struct evd_import_warning){.code = evd_text_from(evd_error_code_name(warning->code)),
+                                                            .column = evd_text_cut(warning->name, EVD_LIMIT_NAME_BYTES),
+                                                            .sentence = evd_text_cut(warning->message, SENTENCE_BYTES)};
+    }
     struct evd_image image = evd_bson_encode(&evd_type_import_row, &row, arena);
     struct evd_import_row *copy = &file->batch.rows.items[file->batch.rows.count++];
     bool is_copied = evd_bson_decode(&evd_type_import_row, image.bson, image.size_bytes, arena, copy) == EVD_DECODED;
@@ -165,4 +203,18 @@ void evd_import_file_validate(struct evd_call *call, struct evd_import_file *fil
         refuse_file(call, file, &(struct evd_table_refusal){.code = EVD_ERROR_TOO_MANY_BYTES, .message = message});
     }
     if (!file->has_row && file->refusal.code == EVD_OK) finish_validation(call, file);
+}
+
+struct evd_import_report *evd_import_file_report(struct evd_call *call, const struct evd_import_file *file) {
+    struct evd_reference_summary summary = evd_references_summary(file->reader);
+    struct evd_import_report *report = EVD_NEW(evd_call_arena(call), struct evd_import_report);
+    report->format = evd_text_from(summary.format);
+    report->encoding = evd_text_from(summary.encoding);
+    report->columns.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_import_column, summary.column_count);
+    report->columns.count = summary.column_count;
+    for (size_t i = 0; i < summary.column_count; i++) {
+        report->columns.items[i].column = evd_text_cut(summary.columns[i].column, REPORTED_COLUMN_BYTES);
+        if (summary.columns[i].field.size_bytes > 0) report->columns.items[i].field = summary.columns[i].field;
+    }
+    return report;
 }

@@ -8,7 +8,10 @@
 #include "commands/support.h"
 #include "evidenced/formats/references.h"
 
+extern const struct evd_parameter evd_parameter_map, evd_parameter_encoding, evd_parameter_sheet;
+
 struct evd_import_file {
+    struct evd_reference_options options;
     struct evd_references *reader;
     struct evd_reference_row row; /* read ahead */
     bool has_row, is_valid;
@@ -19,10 +22,16 @@ struct evd_import_file {
     struct evd_import_batch batch; /* once the file is valid; it is the last one unless `has_row` */
 };
 
+/** In parse: take the options from the query. Malformed when a mapping is not COLUMN=FIELD. */
+struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import_file *file);
+
 /** Validate the next few megabytes. At the end of a valid file, sets `is_valid` and reads the first batch. */
 void evd_import_file_validate(struct evd_call *call, struct evd_import_file *file);
 
 /** Replace `batch` with the next one. */
 void evd_import_file_advance(struct evd_call *call, struct evd_import_file *file);
+
+/** How the file was read, after its last batch. */
+struct evd_import_report *evd_import_file_report(struct evd_call *call, const struct evd_import_file *file);
 
 #endif
