@@ -132,6 +132,7 @@ static void tell_unavailable(struct evd_ctl *ctl, const struct evd_ctl_answer *a
 
 static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answer) {
     const char *outcome = evd_ctl_member(answer->json, "outcome"), *reason = evd_ctl_member(answer->json, "reason");
+    const char *code = evd_ctl_member(json_array_get(json_object_get(answer->json, "errors"), 0), "code");
     if (reason[0] == '\0')
         evd_ctl_complain(ctl, "%s", evd_ctl_why(ctl, answer));
     else
@@ -142,8 +143,8 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
         evd_ctl_add(ctl, "Leave --key out to ask for something new.");
     else if (json_is_true(json_object_get(answer->json, "skippable")))
         evd_ctl_add(ctl, "Correct the file; or leave refused rows out with --skip-refused.");
-    else if (strcmp(evd_ctl_member(json_array_get(json_object_get(answer->json, "errors"), 0), "code"),
-                    "noKnownColumn") == 0)
+    else if (strcmp(code, "noKnownColumn") == 0 || strcmp(code, "noTitleColumn") == 0 ||
+             strcmp(code, "sameFieldTwice") == 0)
         evd_ctl_add(ctl, "To map a column, add --map COLUMN=FIELD, as in --map Heading=title.");
     else if (strcmp(reason, "permission") == 0)
         evd_ctl_add(ctl, "Ask as a member whose role may: --server with their token.");

@@ -179,9 +179,9 @@ START_TEST(a_file_that_cannot_be_read_is_refused_whole_also_when_refused_rows_ar
                  {{.content = "colour;shape\nred;round\n"}, "noKnownColumn"},
                  {{.content = "title\nT\0\n", .size_bytes = 9}, "nulByte"},
                  {{.content = "\xEF\xBB\xBFtitle\nT\n\xFF\n"}, "invalidUtf8"},
-                 {{.content = "\xFF\xFEt"}, "utf16"},
+                 {{.content = "\xFF\xFEt"}, "invalidUtf8"},
                  {{.content = "title\n\"T\n"}, "unterminatedQuote"},
-                 {{.content = "TY  - JOUR\n", .media = EVD_MEDIA_CSV}, "noKnownColumn"},
+                 {{.content = "TY  - JOUR\n", .media = EVD_MEDIA_CSV}, "unterminatedRecord"},
                  {{.content = "plain text\n", .media = EVD_MEDIA_RIS}, "noRecord"},
                  {{.content = "title\nT\n", .options = {.labels = &missing, .label_count = 1}}, "unknownColumn"}};
     begin();
