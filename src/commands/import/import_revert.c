@@ -12,6 +12,7 @@ enum { OTHER_CITATIONS = 16 }; /* read per study, besides those of the batch */
 struct evd_undone_study {
     const struct evd_study *stored;
     struct evd_study *changed;
+    const struct evd_study_update *update; /* of an added study, whose removal changes the pools */
     const struct evd_study_fingerprint *fingerprint;
     const struct evd_citation *const *citations;
     size_t citation_count, row_count;
@@ -58,6 +59,20 @@ static void scan_study(struct evd_call *call, struct evd_undone_study *study) {
     if (study->is_added || study->emptied != 0) evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
 }
 
+static void read_updates(struct evd_call *call, const struct evd_batch_undo *undo) {
+    const struct evd_study **added =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, undo->batch->rows.count);
+    size_t count = 0;
+    for (const struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
+        if (study->is_added && study->changed != NULL) added[count++] = study->stored;
+    const struct evd_study_update *updates = evd_study_updates_read(call, evd_workflow_read(call), added, count);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, added[i]->base.id);
+        study->update = &updates[i];
+        study->changed = updates[i].study;
+    }
+}
+
 void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch) {
     *undo = (struct evd_batch_undo){.batch = batch};
     undo->matches = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch->rows.count);
@@ -85,6 +100,7 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
     }
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
         if (study->changed != NULL) scan_study(call, study);
+    read_updates(call, undo);
 }
 
 static bool is_other_match(const struct evd_batch_undo *undo, const struct evd_citation *citation) {
@@ -138,7 +154,10 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
     if (study->emptied != 0) empty_fields(call, undo, study);
     if (is_removed) remove_study(call, study);
     evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);
-    EVD_REPLACE_RECORD(call, study, study->changed);
+    if (study->update != NULL)
+        evd_study_update_write(call, study->update);
+    else
+        EVD_REPLACE_RECORD(call, study, study->changed);
 }
 
 static bool is_locked(const struct evd_undone_study *study) {

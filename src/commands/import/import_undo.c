@@ -9,7 +9,6 @@
  */
 #include "commands/import/import.h"
 #include "evidenced/base/canary.h"
-#include "evidenced/domain/study.h"
 #include "evidenced/read/operation.h"
 #include "evidenced/records/keys.h"
 
@@ -80,8 +79,8 @@ const struct evd_command evd_command_undo_import = {
 struct undo_step {
     struct evd_batch_reads reads;
     struct evd_batch_undo undo;
-    const struct evd_study **restored; /* by row: removed studies that got a session meanwhile */
-    struct evd_identities identities;  /* of those */
+    const struct evd_study_update **restored; /* by row: removed studies that got a session meanwhile */
+    struct evd_identities identities;         /* of those */
 };
 
 static bool is_undo(const struct evd_step *step) {
@@ -192,29 +191,31 @@ static void check_read(struct evd_call *call) {
     evd_batch_read(call, &state->reads, call->ids.operation);
     const struct evd_import_batch *batch = state->reads.batch;
     if (batch == NULL) return;
-    state->restored = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, batch->rows.count);
+    state->restored = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study_update *, batch->rows.count);
     for (size_t i = 0; i < batch->rows.count; i++) {
         const struct evd_import_row *row = &batch->rows.items[i];
         if (row->result.value != EVD_ROW_REMOVED || !evd_study_has_session(call, row->study)) continue;
-        EVD_WANT(call, STUDY, row->study, &state->restored[i]);
+        const struct evd_study *study;
+        EVD_WANT(call, STUDY, row->study, &study);
         evd_reader_fetch(call);
-        if (evd_study_is_there(state->restored[i]) || EVD_CANARY(UNDO_NOT_LOOKED_AGAIN)) state->restored[i] = NULL;
+        if (study != NULL && study->removed != NULL && !EVD_CANARY(UNDO_NOT_LOOKED_AGAIN))
+            state->restored[i] = evd_study_updates_read(call, evd_workflow_read(call), &study, 1);
     }
     evd_identities_init(&state->identities, call, batch->rows.count);
     for (size_t i = 0; i < batch->rows.count; i++)
-        evd_identities_want_study(&state->identities, state->restored[i]);
+        if (state->restored[i] != NULL) evd_identities_want_study(&state->identities, state->restored[i]->before);
     evd_identities_fetch(&state->identities);
 }
 
 /* The study loses an identifier that a study with a similar title took meanwhile. */
-static void restore(struct evd_call *call, struct evd_identities *identities, const struct evd_study *removed) {
-    struct evd_study *study = EVD_CHANGE(call, study, removed);
+static void restore(struct evd_call *call, struct evd_identities *identities, const struct evd_study_update *update) {
+    struct evd_study *study = update->study;
     study->removed = NULL;
     study->random_key = evd_study_random_key(study->base.id);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)
         if (!evd_uuid_is_nil(evd_identities_conflict(identities, study, i))) evd_study_set_fields(study, NULL, 1U << i);
     evd_identities_move(identities, NULL, study);
-    EVD_REPLACE_RECORD(call, study, study);
+    evd_study_update_write(call, update);
 }
 
 static void check_derive(struct evd_call *call) {

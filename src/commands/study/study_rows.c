@@ -80,6 +80,7 @@ size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
     for (size_t i = 0; i < rows->count; i++)
         evd_identities_want_study(&rows->identities, rows->items[i].stored);
     evd_identities_fetch(&rows->identities);
+    rows->workflow = evd_workflow_read(rows->call);
     return refused;
 }
 
@@ -131,7 +132,7 @@ static void write_fingerprint(struct evd_call *call, struct evd_uuid_map *writte
 static void write_study(struct evd_study_rows *rows, const struct evd_study *stored, struct evd_study *study) {
     evd_identities_move(&rows->identities, stored, study);
     if (stored == NULL) {
-        EVD_INSERT_RECORD(rows->call, study, study);
+        evd_study_insert(rows->call, rows->workflow, study);
     } else if (study->metadata_seq != stored->metadata_seq) {
         study->fill_writes++;
         EVD_REPLACE_RECORD(rows->call, study, study);

@@ -7,6 +7,7 @@
 #define EVIDENCED_SRC_COMMANDS_STUDY_ROWS_H
 
 #include "commands/study/identities.h"
+#include "evidenced/commands/study_update.h"
 
 struct evd_incoming_row {
     struct evd_citation citation; /* `record` is NULL for a row that was not requested */
@@ -25,6 +26,7 @@ struct evd_study_rows {
     struct evd_incoming_row *items;
     size_t count;
     struct evd_identities identities;
+    const struct evd_workflow *workflow;
     bool merges;
 };
 
