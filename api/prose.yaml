@@ -510,6 +510,7 @@ outcomes:
       question that has no answer, an answer saved before); `question` and `path` name the place in the form. Decide by `code`, show
       `message`.
     members:
+      skippable: {type: boolean, description: "Of a file: only some records are refused, and `skipRefused` would import the others."}
       errorCount: {type: integer, minimum: 1, description: "How many there are; `errors` has at most 1,000."}
       errors:
         type: array

@@ -237,7 +237,7 @@ static bool came_first(enum evd_store_status status) {
 static bool take_effect(struct evd_call *call) {
     if (!begin_writing(call)) return false;
     call->command->derive(call);
-    if (is_ledgered(call)) write_ledger(call);
+    if (is_ledgered(call) && !call->parts.more) write_ledger(call);
     enum evd_store_status status = commit_checked(call);
     call->outcome = outcome_of_store(status);
     return came_first(status);
@@ -275,21 +275,11 @@ static bool attempt(struct evd_call *call) {
     return take_effect(call);
 }
 
-static void scratch_begin(struct evd_call *call, jmp_buf *escape) {
-    for (size_t i = 0; i < sizeof call->scratch / sizeof *call->scratch; i++) {
-        evd_arena_init(&call->scratch[i], EVD_LIMIT_SCRATCH_BYTES);
-        call->scratch[i].escape = escape;
-    }
-}
-
-static void scratch_end(struct evd_call *call) {
-    for (size_t i = 0; i < sizeof call->scratch / sizeof *call->scratch; i++)
-        evd_arena_done(&call->scratch[i]);
-}
-
 static bool attempt_guarded(struct evd_call *call, struct evd_txn *txn) {
     jmp_buf escape;
-    scratch_begin(call, &escape);
+    call->parts.more = false;
+    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
+        call->parts.arenas[i].escape = &escape;
     call->conflicted = false; /* in the call and not in this frame, which a jump may leave stale */
     call->arena->escape = call->attempt_arena.escape = &escape;
     switch (setjmp(escape)) {
@@ -301,7 +291,6 @@ static bool attempt_guarded(struct evd_call *call, struct evd_txn *txn) {
     default: call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY); break;
     }
     evd_reads_end(call);
-    scratch_end(call);
     call->arena->escape = call->attempt_arena.escape = NULL;
     return call->conflicted;
 }

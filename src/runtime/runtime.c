@@ -137,6 +137,8 @@ static void tell_begun(const struct evd_runtime *runtime, const struct evd_call 
 
 static void finish(struct evd_runtime *runtime, struct evd_call *call) {
     bool done = call->outcome.code == EVD_OK;
+    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
+        evd_arena_done(&call->parts.arenas[i]);
     leave_lanes(runtime, call);
     tell_begun(runtime, call);
     bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
@@ -211,6 +213,14 @@ static void leave_registry(struct evd_runtime *runtime, struct evd_call *call) {
         answer_waiting(evd_inflight_leave(runtime->in_flight, call));
 }
 
+/* Goes to the back of the queue, so that other calls run in between. */
+static void post_next_part(struct evd_runtime *runtime, struct evd_call *call) {
+    call->parts.committed++;
+    call->attempts_charged = call->attempts_free = 0;
+    call->deadline_ms = now_ms(runtime) + call->parts.timeout_ms;
+    post_again(runtime, call, task_tries_again);
+}
+
 static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
     if (now_ms(runtime) >= call->deadline_ms) {
         finish_with(runtime, call, EVD_RETRYABLE_CONFLICT);
@@ -222,6 +232,8 @@ static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
     leave_registry(runtime, call);
     if (again)
         retry(runtime, call);
+    else if (call->parts.more && call->outcome.code == EVD_OK)
+        post_next_part(runtime, call);
     else
         finish(runtime, call);
 }
@@ -240,10 +252,15 @@ static void enter_lanes(struct evd_runtime *runtime, struct evd_call *call) {
 
 void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
     call->runtime = runtime;
+    call->parts = (struct evd_parts){.timeout_ms = call->deadline_ms - now_ms(runtime)};
+    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
+        evd_arena_init(&call->parts.arenas[i], EVD_LIMIT_CALL_ARENA_BYTES);
     if (!evd_call_prepare(call)) {
         answer(call);
         return;
     }
+    /* Hashing a large file must not use up the deadline. */
+    if (call->command->references) call->deadline_ms = now_ms(runtime) + call->parts.timeout_ms;
     if (call->command->lanes != NULL) call->lane_count = call->command->lanes(call, call->lane_studies);
     assert(call->lane_count < EVD_COMMAND_LANES || evd_uuid_compare(call->lane_studies[0], call->lane_studies[1]) < 0);
     enter_lanes(runtime, call);

@@ -171,7 +171,7 @@ test('every file of the test data is imported', { skip: existsSync(data) ? false
 test('row 999 of 1,000 bad: nothing is imported and the row is named; with skipRefused all but it', async () => {
   const there = await Review.create(daemon, 'One bad row');
   const rows = fresh(1000);
-  rows[997] = 'Bad,nowhere\n'; // the header is row 1
+  rows[997] = ',nowhere\n'; // the header is row 1
   assert.deepEqual(await refusal(file(rows), { at: there }), [['malformedIdentifier', 999, 'doi']]);
   assert.deepEqual((await there.admin.get(`${there.path}/studies`)).json.items, []);
   assert.deepEqual((await there.admin.get(`${there.path}/operations`)).json.items, [], 'and nothing was begun');
@@ -225,12 +225,11 @@ test('a file nobody can read is refused whole, with the place', async () => {
     ['no column anybody knows', 'foo,bar\n1,2\n', {}, ['noKnownColumn', 1, undefined]],
     ['one field twice', 'title,doi,DOI\nA,10.2000/x,10.2000/y\n', {}, ['sameFieldTwice', 1, 'DOI']],
     ['a label that is no column', 'title\nA\n', { query: '?label=nope' }, ['unknownColumn', undefined, 'nope']],
-    ['bytes that are no UTF-8', bytes('title,doi\nA,10.2000/x\nB', [0xff], ',10.2000/y\n'), {}, ['invalidUtf8', 3, 'title']],
+    ['bytes that are no UTF-8', bytes('\ufefftitle,doi\nA,10.2000/x\nB', [0xff], ',10.2000/y\n'), {}, ['invalidUtf8', 3, 'title']],
     ['a NUL', bytes('title,doi\nA', [0], ',10.2000/x\n'), {}, ['nulByte', 2, 'title']],
-    ['UTF-16', bytes([0xff, 0xfe], Buffer.from('title\nA\n', 'utf16le').toString('latin1')), {}, ['utf16', undefined, undefined]],
     ['a quote nothing ends', 'title,doi\n"A,10.2000/x\n', {}, ['unterminatedQuote', 2, 'title']],
     ['a stray quote', 'title,doi\n"A"b,10.2000/x\n', {}, ['strayQuote', 2, 'title']],
-    ['no RIS', 'title,doi\nA,10.2000/x\n', { type: ris }, ['noRecord', undefined, undefined]],
+    ['no RIS', 'plain text\n', { type: ris }, ['noRecord', undefined, undefined]],
   ];
   for (const [what, text, sent, place] of refused) {
     const found = await refusal(text, { ...sent, query: sent.query ?? '?skipRefused=true' });
@@ -241,13 +240,13 @@ test('a file nobody can read is refused whole, with the place', async () => {
 test('every refused row is told with its place, and a row that hits two studies is one', async () => {
   const [one, two] = [++made, ++made];
   await settled(await send(`title,doi,pmid\nA,10.2000/${one},${one}\nB,10.2000/${two},${two}\n`));
-  const text = `title,doi,pmid,year\nC,10.2000/${one},${two},\n,,,2001\nD,10.2000/n${one},,MMXX\n`;
+  const text = `title,doi,pmid,year\n,10.2000/${one},${two},\n,,,2001\nD,10.2000/n${one},,MMXX\n`;
   const found = await refusal(text);
-  assert.deepEqual(found.map(([code, row]) => [code, row]), [['neitherTitleNorIdentifier', 3], ['malformedYear', 4]], 'what the file alone tells');
+  assert.deepEqual(found.map(([code, row]) => [code, row]), [['neitherTitleNorIdentifier', 3]], 'what the file alone tells');
   const done = await settled(await send(text, { query: '?skipRefused=true' }));
-  assert.deepEqual((await rowsOf(done.id, 'refused')).map(row => [row.place, row.code]), [[2, 'matchesTwoStudies'], [3, 'neitherTitleNorIdentifier'], [4, 'malformedYear']]);
-  assert.deepEqual([done.status, done.counts.refused, done.counts.added], ['succeeded', 3, 0]);
-  const whole = await send(`title,doi,pmid\nE,10.2000/e${one},\nC,10.2000/${one},${two}\n`);
+  assert.deepEqual((await rowsOf(done.id, 'refused')).map(row => [row.place, row.code]), [[2, 'matchesTwoStudies'], [3, 'neitherTitleNorIdentifier']]);
+  assert.deepEqual([done.status, done.counts.refused, done.counts.added], ['succeeded', 2, 1]);
+  const whole = await send(`title,doi,pmid\nE,10.2000/e${one},\n,10.2000/${one},${two}\n`);
   const operation = (whole.status === 200 ? whole.json : undefined) as Operation | undefined;
   assert.deepEqual([operation?.status, operation?.refusal, operation?.counts.added], ['refused', 'ValidationFailed', 0], whole.text);
   assert.deepEqual(await rowsOf(operation!.id, 'added'), [], 'all or nothing');
@@ -259,13 +258,13 @@ test('labels are carried under their columns\' names, and a matched study keeps 
   const [a, b] = await rowsOf(done.id, 'added');
   assert.deepEqual((await studyOf(a!)).labels, [{ name: 'label_included', value: '1' }, { name: 'Note of mine', value: 'two\nlines' }]);
   assert.deepEqual((await studyOf(b!)).labels ?? [], []);
-  await settled(await send(`title,doi,label_included\nZ,${doi},0\n`, { query: '?label=label_included' }));
+  await settled(await send(`title,doi,label_included\nA,${doi},0\n`, { query: '?label=label_included' }));
   assert.equal((await studyOf(a!)).labels![0]!.value, '1');
 });
 
 test('options that are none are Malformed and named', async () => {
   const wrong: [string, string][] = [
-    ['dryRun=yes', 'dryRun'], ['skipRefused=1', 'skipRefused'], ['delimiter=%2C', 'delimiter'], ['delimiter=pipe', 'delimiter'], ['label=', 'label'], [`label=${'x'.repeat(401)}`, 'label'], ['source=', 'source'], [`source=${'x'.repeat(401)}`, 'source'],
+    ['map=Heading', 'map'], ['dryRun=yes', 'dryRun'], ['skipRefused=1', 'skipRefused'], ['delimiter=%2C', 'delimiter'], ['delimiter=pipe', 'delimiter'], ['label=', 'label'], [`label=${'x'.repeat(401)}`, 'label'], ['source=', 'source'], [`source=${'x'.repeat(401)}`, 'source'],
     ['dryRun=true&dryRun=false', 'dryRun'], ['limit=5', 'limit'], ['DryRun=true', 'DryRun'], [Array.from({ length: 51 }, (_, i) => `label=l${i}`).join('&'), 'label'],
   ];
   for (const [query, parameter] of wrong) {
@@ -280,7 +279,7 @@ test('options that are none are Malformed and named', async () => {
 
 test('a dry run says what would become of the rows and leaves nothing', async () => {
   const there = await Review.create(daemon, 'Dry');
-  const text = `${file(fresh(3))}Bad,nowhere\n`;
+  const text = `${file(fresh(3))},nowhere\n`;
   assert.equal((await refusal(text, { at: there, query: '?dryRun=true' })).length, 1);
   const tried = await settled(await send(text, { at: there, query: '?dryRun=true&skipRefused=true' }));
   assert.deepEqual([tried.dryRun, tried.counts.added, tried.counts.refused], [true, 3, 1]);
@@ -344,7 +343,7 @@ test('operations are listed newest first, page by page, and are the project\'s a
 
 test('rows are walked without a gap in the file\'s order, whatever the page\'s size', async () => {
   const rows = fresh(1200);
-  for (const at of [3, 500, 1100]) rows[at] = `Bad ${at},nowhere\n`;
+  for (const at of [3, 500, 1100]) rows[at] = ',nowhere\n';
   const done = await settled(await send(file(rows), { query: '?skipRefused=true' }));
   const walk = async (limit: number, result: string) => {
     const places: number[] = [];
@@ -390,7 +389,7 @@ function answerToHead(headers: Record<string, string>): Promise<{ status: number
 }
 
 test('a file larger than an import takes is refused by its head alone', async () => {
-  for (const [headers, status, outcome] of [[{ 'Content-Length': String(64 * 1024 * 1024 + 1) }, 413, 'BodyTooLarge']] as const) {
+  for (const [headers, status, outcome] of [[{ 'Content-Length': String(512 * 1024 * 1024 + 1) }, 413, 'BodyTooLarge']] as const) {
     const answer = await answerToHead(headers);
     assert.deepEqual([answer.status, JSON.parse(answer.text).outcome], [status, outcome]);
     checkAnswer(operationOf('POST', `${review.path}/imports`), answer);
@@ -399,8 +398,8 @@ test('a file larger than an import takes is refused by its head alone', async ()
 
 test('more rows than one import may have are refused by their row; as many as it may are taken', async () => {
   const rows = (count: number) => `title\n${'x\n'.repeat(count)}`;
-  assert.deepEqual((await refusal(rows(50001)))[0]!.slice(0, 2), ['tooManyRows', 50002]);
-  const { status, text } = await send(rows(50000), { query: '?dryRun=true' });
+  assert.deepEqual((await refusal(rows(250001)))[0]!.slice(0, 2), ['tooManyRows', 250002]);
+  const { status, text } = await send(rows(250000), { query: '?dryRun=true' });
   assert.equal(status, 200, text);
 });
 
@@ -423,7 +422,7 @@ test('a correction moves identifiers, and names who holds one', async () => {
   const [a, b] = (await rowsOf(done.id, 'added')).map(row => row.studyId!) as [string, string];
   const at = `${review.path}/studies/${a}/correction`;
   const correct = (body: Schemas['CorrectStudyRequest'], key: string = newKey()) => review.admin.post(at, body, key);
-  const held = await correct({ metadataVersion: 0, set: { doi: `10.2000/${two}` } });
+  const held = await correct({ metadataVersion: 0, set: { title: 'B', doi: `10.2000/${two}` } });
   assert.deepEqual([held.problem.outcome, held.json.errors[0].code, held.json.errors[0].studyId], ['ValidationFailed', 'heldByAnotherStudy', b]);
   const key = newKey(), body = { metadataVersion: 0, set: { pmid: `${one}`, title: 'Better' }, clear: ['doi'] };
   const moved = await correct(body, key);
@@ -433,6 +432,24 @@ test('a correction moves identifiers, and names who holds one', async () => {
   assert.deepEqual([stale.problem.outcome, stale.json.base, stale.json.declared, stale.json.current], ['StaleBase', 'metadata', 0, 1]);
   const study = await studyOf({ studyId: a } as Row);
   assert.deepEqual([study.title, study.doi, study.pmid], ['Better', undefined, `${one}`]);
-  const freed = await settled(await send(`title,doi,pmid\nC,10.2000/${one},\nD,,${one}\n`));
+  const freed = await settled(await send(`title,doi,pmid\nC,10.2000/${one},\nBetter,,${one}\n`));
   assert.deepEqual([freed.counts.added, freed.counts.matched], [1, 1], 'the old one is free, the new one is held');
+});
+
+test('the report names the format, encoding, columns and warnings, and each record becomes a citation', async () => {
+  const at = await Review.create(daemon, 'Reported');
+  const text = Buffer.from('Heading,DOI,Year,Pages,Shelf\nÜber Salz,10.2000/r,soon,,4\nUber Salz,10.2000/r,,7-9,5\n', 'latin1');
+  const { id, report } = await settled(await send(text, { at, type: 'application/octet-stream', query: '?map=Heading%3Dtitle&source=Embase' }));
+  assert.deepEqual([report!.format.toLowerCase(), report!.encoding.toLowerCase(), report!.warned, report!.filled], ['csv', 'windows-1252', 1, 1]);
+  assert.deepEqual(report!.columns.map(column => column.field), ['title', 'doi', 'year', 'pages', null]);
+  const warned: Row[] = (await at.admin.get(`${at.path}/operations/${id}/rows?warned=true`)).json.items;
+  assert.deepEqual(warned.map(row => [row.title, row.result, row.warnings![0]!.column]), [['Über Salz', 'added', 'Year']]);
+  const citations: Schemas['CitationView'][] = (await at.admin.get(`${at.path}/studies/${warned[0]!.studyId}/citations`)).json.items;
+  assert.deepEqual(citations.map(one => [one.source, one.record.title, one.filled]), [['Embase', 'Über Salz', []], ['Embase', 'Uber Salz', ['pages']]]);
+  assert.equal((await settled(await send('@article{a,title={One}} @article{b,title={Two}}', { at }))).counts.added, 2, 'records on one line');
+});
+
+test('a refusal says when skipping refused rows would help', async () => {
+  for (const [text, skippable] of [['title,year\nA,\n,2001\n', true], ['title,year\n,2001\n', undefined], ['title\n"A\n', undefined]] as const)
+    assert.equal((await send(text)).json.skippable, skippable, text);
 });

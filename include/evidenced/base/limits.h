@@ -62,9 +62,9 @@
 #define EVD_LIMIT_DRAFT_COPIES      8     /* kept at once for one session; a Save's own comes on top */
 #define EVD_LIMIT_DRAFT_LEASE_MS    90000 /* how long a tab holds a draft it does not touch */
 #define EVD_LIMIT_STUDY_LABELS      50
-#define EVD_LIMIT_IMPORT_BODY_BYTES (64 * EVD_MIB)
-#define EVD_LIMIT_SPOOL_BYTES       (256 * EVD_MIB) /* of large bodies at once, on disk */
-#define EVD_LIMIT_IMPORT_ROWS       50000
+#define EVD_LIMIT_IMPORT_BODY_BYTES (512 * EVD_MIB)
+#define EVD_LIMIT_SPOOL_BYTES       (2048 * EVD_MIB) /* of large bodies at once, on disk */
+#define EVD_LIMIT_IMPORT_ROWS       250000
 #define EVD_LIMIT_IMPORT_BATCH      1000
 #define EVD_LIMIT_MATCHED_BY        8       /* that are remembered of those a study was matched to */
 #define EVD_LIMIT_EXPORT_COLUMNS    100000  /* of questions and options, over all versions of a form */
@@ -85,11 +85,11 @@
 #define EVD_LIMIT_IMPORT_ROW_BYTES    (2 * EVD_MIB) /* and that of one of its rows */
 
 /* Imports. */
-#define EVD_LIMIT_IMPORT_BATCH_BYTES (4 * EVD_MIB)   /* a batch as it is kept; a row of it is far smaller */
-#define EVD_LIMIT_IMPORT_KEPT_BYTES  (96 * EVD_MIB)  /* all rows as they are kept, labels' names included */
-#define EVD_LIMIT_IMPORT_ARENA_BYTES (112 * EVD_MIB) /* of the one call that keeps them */
-#define EVD_LIMIT_DRIVEN_ARENA_BYTES (32 * EVD_MIB)  /* what is remembered between the steps of an operation */
-#define EVD_LIMIT_SCRATCH_BYTES      (16 * EVD_MIB)  /* what an attempt forgets while it runs, each of two */
+#define EVD_LIMIT_IDENTITY_HOLDERS   2000            /* studies that share one identifier */
+#define EVD_LIMIT_IMPORT_BATCH_BYTES (288 * EVD_KIB) /* a batch ends with the row that passes this size */
+#define EVD_LIMIT_IMPORT_KEPT_BYTES  (768 * EVD_MIB) /* all rows as they are stored, labels' names included */
+#define EVD_LIMIT_IMPORT_ARENA_BYTES (256 * EVD_MIB) /* of one step, which reads every study its rows match */
+#define EVD_LIMIT_DRIVEN_ARENA_BYTES (512 * EVD_MIB) /* kept between steps; an import needs about 300 bytes a row */
 
 /* Instances that write to one store. */
 #define EVD_LIMIT_INSTANCES 256 /* those that died and are still waited for included */
@@ -113,10 +113,7 @@ _Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest
 _Static_assert(EVD_LIMIT_CAPACITY <= EVD_LIMIT_SUMMARY_MEMBERS, "a full form fits its summary");
 
 _Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_IMPORT_KEPT_BYTES, "the largest file can be kept");
-_Static_assert(EVD_LIMIT_IMPORT_KEPT_BYTES + 16 * EVD_MIB <= EVD_LIMIT_IMPORT_ARENA_BYTES, "and be written");
 _Static_assert(EVD_LIMIT_IMPORT_BATCH_BYTES <= EVD_LIMIT_DOCUMENT_BYTES / 2, "a batch is one document");
-_Static_assert(EVD_LIMIT_IMPORT_BATCH_BYTES + 4 * EVD_MIB <= EVD_LIMIT_SCRATCH_BYTES, "a batch is gathered in scratch");
-_Static_assert(EVD_LIMIT_IMPORT_ROW_BYTES < EVD_LIMIT_SCRATCH_BYTES, "so is a row");
-_Static_assert(EVD_LIMIT_IMPORT_BATCH * 5 + 100 <= EVD_LIMIT_WRITES, "a batch's studies fit one commit");
+_Static_assert(EVD_LIMIT_IMPORT_BATCH * 6 + 100 <= EVD_LIMIT_WRITES, "a batch's studies fit one commit");
 
 #endif

@@ -3,7 +3,7 @@
  *
  * Owner: whoever submits it; it must stay until `done` was called, which happens exactly once, on a worker or on the
  * timer's thread. Two arenas: `arena` holds what was asked and lives as long as the call; `attempt_arena` is emptied
- * before each attempt and, after the last, holds the answer. Two more, `scratch`, are an attempt's only while it runs.
+ * before each attempt and, after the last, holds the answer.
  */
 #ifndef EVIDENCED_RUNTIME_CALL_H
 #define EVIDENCED_RUNTIME_CALL_H
@@ -64,6 +64,16 @@ struct evd_stream {
     bool more; /* set by derive: run again */
 };
 
+/* A command that commits in several transactions: see evd_call_continue. */
+enum { EVD_PART_ARENAS = 3 };
+struct evd_parts {
+    void *state;                              /* the command's own, in the call's arena */
+    struct evd_arena arenas[EVD_PART_ARENAS]; /* kept between attempts, released before the response */
+    uint64_t committed;
+    int64_t timeout_ms; /* of each part */
+    bool more;
+};
+
 /* Of the operation that a view shows: while it is under way the answer says when to ask again. */
 enum evd_progress { EVD_PROGRESS_NONE, EVD_PROGRESS_UNDER_WAY, EVD_PROGRESS_SETTLED };
 
@@ -95,7 +105,6 @@ struct evd_call {
 
     /* An attempt, for the command. */
     struct evd_arena attempt_arena;
-    struct evd_arena scratch[2];             /* for what is forgotten while the attempt runs: the command resets them */
     void *state;                             /* the command's own, in the attempt arena */
     int64_t now_ms;                          /* wall clock when the attempt began */
     evd_stamp stamp;                         /* of all it writes; set before derive */
@@ -106,6 +115,7 @@ struct evd_call {
     int64_t etag;               /* of a conditional command's answer, set by derive; 0: none */
     enum evd_progress progress; /* of a view of an operation, set by derive */
     struct evd_stream stream;
+    struct evd_parts parts;
 
     /* The answer. */
     struct evd_outcome outcome;
@@ -146,6 +156,14 @@ void evd_call_evict_body(const struct evd_call *call);
 /** Memory for what the attempt derives. */
 static inline struct evd_arena *evd_call_arena(struct evd_call *call) {
     return &call->attempt_arena;
+}
+
+/**
+ * In derive: commit this attempt without a ledger entry or receipt, then run the command again with a new deadline.
+ * What such a part writes must have no visible effect until the last part commits.
+ */
+static inline void evd_call_continue(struct evd_call *call) {
+    call->parts.more = true;
 }
 
 #define EVD_CALL_STATE(call, type) ((struct type *)((call)->state = EVD_NEW(evd_call_arena(call), struct type)))

@@ -38,6 +38,7 @@ struct evd_operation_view evd_operation_view_of(struct evd_call *call, const str
                                       .dry_run = operation->dry_run,
                                       .skip_refused = operation->skip_refused,
                                       .source = operation->source,
+                                      .report = operation->report,
                                       .undoes = operation->undoes,
                                       .undone_by = operation->undone_by,
                                       .refusal = operation->refusal};
