@@ -239,7 +239,7 @@ static enum evd_jwk_signature verify(EVP_PKEY *key, const char *digest, struct e
 
 enum evd_jwk_signature evd_jwk_verify(const struct evd_jwk *key, struct evd_text message, const uint8_t *signature,
                                       size_t signature_bytes) {
-    uint8_t der[DER_SIGNATURE_BYTES];
+    uint8_t der[DER_SIGNATURE_BYTES] = {0};
     switch (key->algorithm) {
     case EVD_JWK_RS256:
         if (signature_bytes != (size_t)EVP_PKEY_get_size(key->key)) return EVD_JWK_SIGNATURE_FAILS;

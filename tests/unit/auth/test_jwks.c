@@ -58,8 +58,8 @@ static const struct row rows[] = {
     {"{\"kty\":[\"RSA\"]}", 0, 0, "has no \"kty\""},
     {ED "," ED, 0, 0, "Key 2 of the key set has the \"kid\" of an earlier key"},
     {ED ",{" EC_REST, 0, 0, "one of them has no \"kid\""},
-    {"{\"kid\":1," ED_REST, 0, 0, "\"kid\" that is not a text"},
-    {"{\"kid\":\"\"," ED_REST, 0, 0, "\"kid\" that is not a text"},
+    {"{\"kid\":1," ED_REST, 0, 0, "\"kid\" that is not a string"},
+    {"{\"kid\":\"\"," ED_REST, 0, 0, "\"kid\" that is not a string"},
     {"{\"kid\":\"a\",\"kid\":\"b\"," ED_REST, 0, 0, "has a duplicate member"},
 
     {"{\"d\":\"" ED_X "\"," ED_REST, 0, 0, "Key 1 of the key set is a private key"},

@@ -330,7 +330,7 @@ END_TEST
 START_TEST(what_comes_before_a_bad_request_is_answered) {
     static const char requests[] =
         GET("/worker") "POST /upload HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n\0\n" GET(
-            "/a") "GET /b HTTP/1.1\0\nHost: x\r\n\r\n" GET("/c");
+            "/a") "GET /b HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n" GET("/c");
     open_all();
     ck_assert(evd_raw_send(&client, requests, sizeof requests - 1));
     expect(200, "GET /worker ");
