@@ -10,6 +10,9 @@
 
 #include "evidenced/base/sha256.h"
 
+#include <limits.h>
+#include <unistd.h>
+
 enum { PAUSE_FIRST_MS = 25, PAUSE_LONGEST_MS = 2000 };
 
 /* False: the witness cannot be read. */
@@ -47,9 +50,17 @@ static bool resolve(struct evd_embedded *store) {
     return fine;
 }
 
+/* If the volume is gone, closing RocksDB 9 writes a manifest into the empty mount point, which then resembles a store.
+ */
+static bool has_identity(const char *directory) {
+    char path[PATH_MAX];
+    return snprintf(path, sizeof path, "%s/IDENTITY", directory) < PATH_MAX && access(path, F_OK) == 0;
+}
+
 static bool reopen(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     if (!evd_space_suffices_to_open(&store->space))
         return EVD_REFUSE(ret_error, "The disk has too little space left to open the store.");
+    if (!has_identity(store->directory)) return EVD_REFUSE(ret_error, "%s holds no store.", store->directory);
     if (!evd_logs_are_sound(store->directory, ret_error)) return false;
     if (!evd_database_open(&store->database, &store->options, store->directory, false, ret_error)) return false;
     if (evd_database_flush(&store->database, ret_error)) {
