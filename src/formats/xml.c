@@ -2,6 +2,9 @@
 
 #include <expat.h>
 
+/* Recent expat deprecates XML_GetCurrentLineNumber; older versions lack its replacement. */
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+
 enum { CHUNK_BYTES = 32 * 1024, PARSER_BYTES = 8 * 1024 * 1024 };
 
 struct evd_xml {
