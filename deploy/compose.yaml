@@ -29,6 +29,8 @@ x-daemon: &daemon
     dockerfile: deploy/Dockerfile
   restart: unless-stopped
   depends_on:
+    lock-certificates:
+      condition: service_completed_successfully
     replica-set:
       condition: service_completed_successfully
   stop_grace_period: 45s # the daemon ends itself after 30
@@ -36,7 +38,10 @@ x-daemon: &daemon
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   mem_limit: 2g
-  environment:
+  environment: &environment
+    EVIDENCED_LOCK_HOMES: evidenced-1=evidenced-1:8082,evidenced-2=evidenced-2:8082
+    EVIDENCED_LOCK_LISTEN: 0.0.0.0:8082
+    EVIDENCED_LOCK_CA_FILE: /secrets/locks/ca.crt
     EVIDENCED_STORE: mongodb://evidenced@mongodb-1,mongodb-2,mongodb-3/evidenced?replicaSet=rs0&authSource=admin
     EVIDENCED_STORE_PASSWORD_FILE: /secrets/evidenced
     EVIDENCED_TOKEN_JWKS: /etc/evidenced/jwks/jwks.json
@@ -49,10 +54,20 @@ x-keys: &keys ./jwks:/etc/evidenced/jwks:ro # a directory, so that new ones arri
 services:
   evidenced-1:
     <<: *daemon
+    environment:
+      <<: *environment
+      EVIDENCED_LOCK_NODE: evidenced-1
+      EVIDENCED_LOCK_CERT_FILE: /secrets/locks/evidenced-1.crt
+      EVIDENCED_LOCK_KEY_FILE: /secrets/locks/evidenced-1.key
     volumes: [data-1:/data, secrets:/secrets:ro, *keys]
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:8081:8081"]
   evidenced-2:
     <<: *daemon
+    environment:
+      <<: *environment
+      EVIDENCED_LOCK_NODE: evidenced-2
+      EVIDENCED_LOCK_CERT_FILE: /secrets/locks/evidenced-2.crt
+      EVIDENCED_LOCK_KEY_FILE: /secrets/locks/evidenced-2.key
     volumes: [data-2:/data, secrets:/secrets:ro, *keys]
     ports: ["127.0.0.1:8090:8080", "127.0.0.1:8091:8081"]
 
@@ -84,6 +99,14 @@ services:
         make members 600 mongodb
         make administrator 24 root
         make evidenced 24 10001
+
+  lock-certificates:
+    image: mongo:7.0
+    user: root
+    volumes: [secrets:/secrets, ./lock-certificates:/lock-certificates:ro]
+    entrypoint: [sh, -ec]
+    command:
+      - sh /lock-certificates /secrets/locks evidenced-1 evidenced-2; cd /secrets/locks; chown 10001 . *.crt *.key
 
   # Until there is an account MongoDB takes orders from its own host: that is why this one shares the first member's.
   replica-set:

@@ -164,6 +164,7 @@ static json_t *command_of(const struct evd_command *command) {
                   command->immutable, "makesProject", command->makes_project, "outcomes", outcomes_of(command));
     json_object_set_new(made, "writes", json_boolean(command->commit != EVD_COMMIT_READ));
     json_object_set_new(made, "beginsOperation", json_boolean(command->commit == EVD_COMMIT_OPERATION));
+    json_object_set_new(made, "fenceable", json_boolean(evd_command_is_fenceable(command)));
     json_object_set_new(made, "conditional", json_boolean(command->conditional));
     json_object_set_new(made, "references", json_boolean(command->references));
     json_object_set_new(made, "contentType", string_or_null(command->content_type));

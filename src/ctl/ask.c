@@ -117,6 +117,7 @@ static bool wait_again(struct evd_ctl *ctl, const struct evd_ctl_call *call, str
                        int64_t *deadline_ms, unsigned tries) {
     int64_t pause_ms = pause_of(answer, tries), now_ms = evd_clock_monotonic_ms(evd_clock_system());
     if (tries == 0) *deadline_ms = now_ms + (int64_t)evd_ctl_number(ctl, EVD_CTL_OPTION_WAIT, WAIT_SECONDS) * 1000;
+    if (tries == 0 && answer->status == 423) *deadline_ms -= call->queued_ms;
     if (now_ms + pause_ms >= *deadline_ms) return false; /* --wait 0 asks once */
     if (tries == 0) say_waiting(ctl, call, answer);
     if (evd_ctl_pause_ms(pause_ms)) return true;

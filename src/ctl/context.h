@@ -26,6 +26,7 @@ struct evd_ctl {
     size_t given_count;
     const char *operands[EVD_CTL_OPERANDS];
     size_t operand_count;
+    char *const *command;      /* of `lock run`: the arguments after --, NULL-terminated */
     struct evd_ctl_wire *wire; /* NULL until something is asked */
     evd_uuid key;              /* nil until something is asked that needs one */
     bool has_begun;            /* a command of this run has taken effect: another run would do it again */

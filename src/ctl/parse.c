@@ -68,6 +68,8 @@ static enum evd_ctl_exit take_operand(struct evd_ctl *ctl, const char *argument)
     return EVD_CTL_DONE;
 }
 
+static bool begins_with(const struct evd_ctl *ctl, const struct evd_ctl_verb *verb);
+
 static enum evd_ctl_exit take_all(struct evd_ctl *ctl, struct arguments *arguments) {
     enum evd_ctl_exit status = EVD_CTL_DONE;
     bool only_operands = false;
@@ -77,6 +79,9 @@ static enum evd_ctl_exit take_all(struct evd_ctl *ctl, struct arguments *argumen
         if (is_option && strcmp(argument, "--") == 0) {
             only_operands = true;
             arguments->at++;
+            if (!begins_with(ctl, &evd_ctl_verb_lock_run)) continue;
+            ctl->command = arguments->texts + arguments->at;
+            break;
         } else if (is_option) {
             status = take_option(ctl, arguments);
         } else {

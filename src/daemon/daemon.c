@@ -191,6 +191,7 @@ static void open_runtime(struct evd_daemon *daemon) {
                                                        .drifted = on_drift,
                                                        .began = evd_daemon_began,
                                                        .may_have_begun = evd_daemon_may_have_begun}};
+    options.is_lock_node = text_of(daemon, EVD_CONFIG_LOCK_NODE)[0] != '\0';
     daemon->runtime = evd_runtime_open(&options);
     evd_daemon_drive(daemon);
     struct evd_figures_sources sources = {.runtime = daemon->runtime,
@@ -230,7 +231,7 @@ static bool open_all(struct evd_daemon *daemon, int log_fd, char *ret_error) {
         !open_spool(daemon, ret_error) || !open_doors(daemon, ret_error) || !evd_daemon_open_store(daemon, ret_error))
         return false;
     open_runtime(daemon);
-    return true;
+    return evd_daemon_open_locks(daemon, ret_error);
 }
 
 /* Whoever uses another goes first. */
@@ -241,6 +242,7 @@ static void close_all(struct evd_daemon *daemon) {
         if (!quiesced) evd_http_server_quiesce(daemon->servers[door]);
         evd_http_server_close(daemon->servers[door]);
     }
+    evd_daemon_close_locks(daemon);
     evd_spool_close(daemon->spool);
     evd_driver_finish(daemon->driver);
     evd_daemon_leave(daemon); /* the last look may still show that somebody left operations to this one */
@@ -282,6 +284,7 @@ int evd_daemon_run(const struct evd_config *config, const struct evd_config_inpu
     if (opened) {
         evd_daemon_loop_begin(&daemon);
         evd_daemon_join(&daemon);
+        evd_daemon_follow_home_map(&daemon);
         log_start(&daemon);
         evd_daemon_tell_serving(&daemon);
         evd_daemon_loop(&daemon);

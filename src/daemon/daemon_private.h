@@ -6,6 +6,7 @@
 
 #include "evidenced/http/server.h"
 
+#include "daemon_locks.h"
 #include "systemd.h"
 
 #include "evidenced/api/edge.h"
@@ -43,6 +44,7 @@ struct evd_daemon {
     struct evd_http_server *servers[EVD_DOOR_COUNT];
     struct evd_store *store;
     struct evd_runtime *runtime;
+    struct evd_daemon_locks *locks;         /* NULL: not a node of a lock cluster */
     struct evd_driver *driver;              /* of operations */
     struct evd_fleet *fleet;                /* NULL: the store is this daemon's alone */
     char address[EVD_DAEMON_ADDRESS_BYTES]; /* as its others know it */

@@ -30,6 +30,7 @@ static void start_runtime(struct house *house) {
                                           .queue = 10000,
                                           .conformance = true,
                                           .fleet = house->fleet};
+    options.is_lock_node = house->is_lock_node;
     house->runtime = evd_runtime_open(&options);
 }
 

@@ -5,6 +5,7 @@ import { Draft, type DraftOptions, type Opened } from './draft/draft.js';
 import { browserChannel, claimTab, type Channel, type Locks, type Tab } from './draft/tabs.js';
 import { randomUuid, storeOf, type TextStore } from './environment.js';
 import { Exports } from './exports.js';
+import { StudyLocks } from './locks.js';
 import { Operations } from './operations.js';
 import { Reads } from './reads.js';
 import { Wire, type WireOptions } from './wire.js';
@@ -27,6 +28,7 @@ export class Client {
   readonly wire: Wire;
   readonly commands: Commands;
   readonly reads: Reads;
+  readonly studyLocks: StudyLocks;
   readonly operations: Operations;
   readonly exports: Exports;
   readonly #options: ClientOptions;
@@ -43,6 +45,7 @@ export class Client {
     this.wire = new Wire(options);
     this.commands = new Commands(this.wire, within(this.#own, `${options.person} `), options.uuid ?? randomUuid);
     this.reads = new Reads(this.wire);
+    this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);
     this.operations = new Operations(this.wire, this.commands);
     this.exports = new Exports(this.wire);
   }

@@ -17,6 +17,7 @@ export { claimTab, type Channel, type Locks, type Tab, type TabOptions } from '.
 export { memoryStore, systemTimers, useUuid, webStore, type TextStore, type Timers } from './environment.js';
 export { Exports, type Exported, type ExportResult } from './exports.js';
 export { Operations, type ImportOptions, type OperationResult, type OperationView } from './operations.js';
+export { StudyLocks, type LockResult, type StudyPath } from './locks.js';
 export { watchPage } from './page.js';
 export { ReadFailed, Reads, type Read, type ReadResult } from './reads.js';
 export {

@@ -40,6 +40,11 @@ mongodb:
 # Daemons, with mongodb.uri. The embedded store has one, whatever stands here.
 replicas: 3
 
+# Study locks across the replicas; see docs/locks.md. The secret holds ca.crt, and POD.crt and POD.key for each pod.
+locks:
+  enabled: false
+  secret: evidenced-locks
+
 service:
   type: ClusterIP
   port: 80

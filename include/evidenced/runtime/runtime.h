@@ -43,6 +43,7 @@ struct evd_runtime_options {
     bool conformance; /* prove each command's reads and writes; a violation aborts. Test builds turn it on */
     struct evd_runtime_observer observer;
     const struct evd_runtime_fleet *fleet; /* borrowed; NULL: nobody else writes to the store */
+    bool is_lock_node;                     /* locks and lanes follow the home map */
 };
 
 struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options);

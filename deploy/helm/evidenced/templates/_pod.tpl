@@ -56,6 +56,10 @@ spec:
       {{- with .Values.image.pullPolicy }}
       imagePullPolicy: {{ . }}
       {{- end }}
+      {{- if .Values.locks.enabled }}
+      env:
+        {{- include "evidenced.lockEnvironment" . | nindent 8 }}
+      {{- end }}
       envFrom:
         - configMapRef:
             name: {{ include "evidenced.name" . }}
@@ -103,7 +107,18 @@ spec:
           mountPath: /etc/evidenced/mongodb
           readOnly: true
         {{- end }}
+        {{- if .Values.locks.enabled }}
+        - name: locks
+          mountPath: /etc/evidenced/locks
+          readOnly: true
+        {{- end }}
   volumes:
+    {{- if .Values.locks.enabled }}
+    - name: locks
+      secret:
+        secretName: {{ .Values.locks.secret }}
+        defaultMode: 0440
+    {{- end }}
     {{- if .Values.mongodb.uri }}
     - name: data
       emptyDir:

@@ -1,4 +1,4 @@
-{{- if .Values.mongodb.uri }}
+{{- if and .Values.mongodb.uri (not .Values.locks.enabled) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,0 +1,166 @@
+// bench RESULTS SECONDS local|cluster: measures locks over the network and adds the rows to the RESULTS file.
+// `local` also measures Redis and etcd if they are on the PATH. All servers are driven through the same raw socket client.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { newKey, type Schemas } from '../support/caller.js';
+import { Daemon } from '../support/daemon.js';
+import { metric } from '../support/locks.js';
+import { Review } from '../support/review.js';
+import { freePorts, startCluster, until } from './cluster.js';
+
+const [results = '', seconds, part] = process.argv.slice(2);
+type Row = { name: string; value: number; unit: string; floor: number | null; ratio: number | null; p99_ratio: null };
+type Step = () => Promise<unknown>;
+const rows: Row[] = [];
+
+function report(name: string, value: number, unit: string, floor: number | null = null): void {
+  rows.push({ name, value, unit, floor, ratio: floor === null ? null : value / floor, p99_ratio: null });
+  console.log(name.padEnd(32), value.toFixed(2).padStart(10), unit, floor === null ? '' : `(${(value / floor).toFixed(2)} of ${floor.toFixed(2)})`);
+}
+
+/** Repeats the steps side by side, for the set time or for `count` steps in all. Returns the rate. */
+async function measure(name: string, steps: Step[], baseline: number | null = null, count?: number): Promise<number> {
+  const times: number[] = [], start = performance.now();
+  await Promise.all(steps.map(async step => {
+    while (count === undefined ? performance.now() - start < Number(seconds) * 1000 : times.length < count) {
+      const before = performance.now();
+      await step();
+      times.push(performance.now() - before);
+    }
+  }));
+  const rate = times.length * 1000 / (performance.now() - start);
+  times.sort((a, b) => a - b);
+  report(name, rate, '/s', baseline);
+  report(`${name}-p99`, times[Math.floor(times.length * 0.99)]!, 'ms', times[times.length >> 1]); // against the median
+  return rate;
+}
+
+function client(port: number, isComplete: (text: string) => boolean): (request: string) => Promise<string> {
+  let text = '', resolve: (response: string) => void;
+  const socket = connect({ host: '127.0.0.1', port, noDelay: true }).setEncoding('latin1').unref();
+  socket.on('data', (piece: string) => { if (isComplete(text += piece)) resolve(text); });
+  return request => new Promise(done => { [text, resolve] = ['', done]; socket.write(request); });
+}
+
+function httpClient(url: string, token?: string) {
+  const send = client(Number(new URL(url).port), text => text.length === text.indexOf('\r\n\r\n') + 4 + Number(/content-length: (\d+)/i.exec(text)?.[1]));
+  const headers = `Host: localhost\r\nContent-Type: application/json\r\n${token === undefined ? '' : `Authorization: Bearer ${token}\r\n`}`;
+  return async <T>(path: string, body: object): Promise<T> => {
+    const json = JSON.stringify(body), key = newKey();
+    for (;;) {
+      const response = await send(`POST ${path} HTTP/1.1\r\n${headers}Idempotency-Key: ${key}\r\nContent-Length: ${json.length}\r\n\r\n${json}`);
+      if (response.startsWith('HTTP/1.1 200')) return JSON.parse(response.slice(response.indexOf('\r\n\r\n'))) as T;
+      if (!response.includes('"retryable":true')) throw new Error(response);
+    }
+  };
+}
+
+const times = <T>(count: number, make: (index: number) => T): T[] => Array.from({ length: count }, (_, index) => make(index));
+
+/** One step acquires and releases. */
+function locker(daemon: Daemon, review: Review, nextStudy = () => review.studies[0]!): Step {
+  const post = httpClient(daemon.api, review.admin.token);
+  return async () => {
+    const path = `${review.path}/studies/${nextStudy()}/lock`;
+    const { token } = await post<Schemas['LockReceipt']>(path, { lockId: newKey(), waitMs: 30_000 });
+    await post(`${path}/release`, { token });
+  };
+}
+
+function redisLocker(port: number, backoffMs: number): Step {
+  const send = client(port, text => text.endsWith('\r\n')), owner = newKey();
+  return async () => {
+    while (await send(`SET lock ${owner} NX PX 30000\r\n`) !== '+OK\r\n') if (backoffMs > 0) await setTimeout(Math.random() * backoffMs);
+    await send(`EVAL "if redis.call('get',KEYS[1])==ARGV[1] then return redis.call('del',KEYS[1]) end" 1 lock ${owner}\r\n`);
+  };
+}
+
+async function etcdLocker(url: string): Promise<Step> {
+  const post = httpClient(url), { ID: lease } = await post<{ ID: string }>('/v3/lease/grant', { TTL: 600 });
+  return async () => post('/v3/lock/unlock', { key: (await post<{ key: string }>('/v3/lock/lock', { name: btoa('lock'), lease })).key });
+}
+
+async function withServer(command: string, ready: RegExp, run: () => Promise<number>): Promise<number | null> {
+  const [program = '', ...flags] = command.split(' ');
+  if (spawnSync(program, ['--version']).error !== undefined) {
+    console.log(`skipped: ${program} is not on the PATH`);
+    return null;
+  }
+  const cwd = mkdtempSync(join(dirname(results), 'peer-')), server = spawn(program, flags, { cwd }), exited = once(server, 'exit');
+  let log = '';
+  for (const stream of [server.stdout, server.stderr]) stream.on('data', piece => { log += String(piece); });
+  try {
+    await until(program, () => ready.test(log));
+    return await run();
+  } finally {
+    server.kill('SIGKILL');
+    await exited;
+    rmSync(cwd, { recursive: true });
+  }
+}
+
+async function local(): Promise<void> {
+  const [port = 0, ...others] = await freePorts(3), [url = '', peer] = others.map(one => `http://127.0.0.1:${one}`);
+  const redis = await withServer(`redis-server --bind 127.0.0.1 --port ${port} --appendonly yes --appendfsync always`, /Ready to accept/, async () => {
+    await measure('lock-redis-free', [redisLocker(port, 0)]);
+    return Math.max(await measure('lock-redis-spinning', times(10, () => redisLocker(port, 0))),
+      await measure('lock-redis-backoff', times(10, () => redisLocker(port, 10))));
+  });
+  await withServer(`etcd --listen-client-urls ${url} --advertise-client-urls ${url} --listen-peer-urls ${peer} `
+    + `--initial-advertise-peer-urls ${peer} --initial-cluster default=${peer}`, /serving (insecure )?client/, async () => {
+    await measure('lock-etcd-free', [await etcdLocker(url)]);
+    return measure('lock-etcd-contended', await Promise.all(times(10, () => etcdLocker(url))));
+  });
+  const daemon = await Daemon.start(), review = await Review.ready(daemon);
+  await measure('lock-free', [locker(daemon, review)]);
+  await measure('lock-contended', times(10, () => locker(daemon, review)), redis);
+  await daemon.done();
+}
+
+/** Ten reviewers save on one study through three daemons. Returns the rate and the conflicts per Save. */
+async function saves(name: string, daemons: Daemon[], baseline: number[] = []): Promise<number[]> {
+  const review = await Review.ready(daemons[0]!, 1, { target: 10 });
+  let saved = 0;
+  const steps = await Promise.all(times(10, async index => {
+    const post = httpClient(daemons[index % 3]!.api, (await review.member('reviewer')).token);
+    let baseVersion: string | null = null;
+    return async () => {
+      const answers = [{ question: 'participants', value: 1 + saved++ % 1000 }];
+      baseVersion = (await post<{ versionId: string }>(`${review.session()}/save`, review.body({}, { baseVersion, answers }))).versionId;
+    };
+  }));
+  const conflicts = () => metric(daemons, 'evidenced_retries_total{command="Save"');
+  const rate = await measure(name, steps, baseline[0]), perSave = await conflicts() / saved;
+  report(`${name}-conflicts`, perSave, '/save', baseline[1]);
+  return [rate, perSave];
+}
+
+async function cluster(): Promise<void> {
+  const first = await Daemon.start(), plain = [first, await first.beside(), await first.beside()];
+  const baseline = await saves('lock-lanes-off', plain);
+  for (const daemon of plain.reverse()) await daemon.done();
+  const daemons = await startCluster(5, await freePorts(3)), keys = 200;
+  await saves('lock-lanes', daemons, baseline);
+  const review = await Review.ready(daemons[0]!, keys);
+  let next = 0;
+  const scan = (name: string, node: number) => measure(name, [locker(daemons[node]!, review, () => review.studies[next++ % keys]!)], null, keys);
+  await scan('lock-cold', 0);
+  const pair = times(2, node => locker(daemons[node]!, review));
+  await measure('lock-cached', [pair[0]!]);
+  await measure('lock-handoff', [() => pair[next++ % 2]!()]);
+  await measure('lock-cluster-contended', times(10, index => locker(daemons[index % 3]!, review)));
+  await Promise.all(daemons.map(async daemon => { await daemon.kill(); await daemon.restart(); }));
+  const restarted = performance.now();
+  await Promise.all(review.studies.splice(0, 20).map(study => locker(daemons[0]!, review, () => study)()));
+  report('lock-quarantine', performance.now() - restarted, 'ms', 5000);
+  await measure('lock-recovery', [locker(daemons[0]!, review, () => review.studies.pop()!)], null, review.studies.length);
+  for (const daemon of daemons.reverse()) await daemon.done();
+}
+
+await (part === 'cluster' ? cluster() : local());
+const earlier = existsSync(results) ? (JSON.parse(readFileSync(results, 'utf8')) as { rows: Row[] }).rows : [];
+writeFileSync(results, JSON.stringify({ rows: [...earlier.filter(old => !rows.some(row => row.name === old.name)), ...rows] }, null, 1));
