@@ -191,8 +191,8 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _",
-     "key token project member form stage import export session history draft backup restore verify indexes"},
+    {"evidencectl _", "key token project member form stage import export session history draft lock homes backup "
+                      "restore verify indexes"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show"},
     {"evidencectl form p", "publish"},

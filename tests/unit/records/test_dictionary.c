@@ -36,6 +36,7 @@ static const struct {
     {141, "ownProject"},
     {142, "service"},
     {143, "instance"},
+    {157, "lockHomes"},
 };
 
 /* The same of indexes. */
