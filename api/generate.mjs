@@ -247,7 +247,7 @@ function refusals(command) {
   for (const status of [...new Set(names.map(name => outcomeOf[name].status))].sort()) {
     const here = names.filter(name => outcomeOf[name].status === status);
     if (here.length === 1) responses[status] = sharedResponse(here[0], here);
-    else if (status === 503) responses[status] = sharedResponse(command.writes ? 'UnavailableToWrite' : 'UnavailableToRead', here);
+    else if (status === 503 && !here.includes('LockUnavailable')) responses[status] = sharedResponse(command.writes ? 'UnavailableToWrite' : 'UnavailableToRead', here);
     else responses[status] = problemResponse(here);
   }
   responses.default = sharedResponse('Transport', edgeOnly);
@@ -277,6 +277,10 @@ function headerParameters() {
     name: 'If-None-Match', in: 'header', schema: { type: 'string' },
     description: '`*`: only when there is none yet; 412 when there is. One of this and `If-Match` is needed, else 428.',
     example: '*',
+  };
+  made.LockToken = {
+    name: 'Lock-Token', in: 'header', schema: { type: 'string' },
+    description: "Commit only while this token holds the study's lock; otherwise `LockNotHeld`.",
   };
   made.Prefer = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
@@ -323,6 +327,7 @@ function headersOf(command) {
   if (command.idempotencyKey) names.push('IdempotencyKey');
   if (command.writes && command.conditional) names.push('IfMatch', 'IfNoneThere');
   if (!command.writes) names.push('IfNoneMatch');
+  if (command.fenceable) names.push('LockToken');
   if (command.beginsOperation) names.push('Prefer');
   return names;
 }

@@ -140,6 +140,8 @@ static void prepare(void *self) {
     struct evd_edge_request *request = preparing->request;
     preparing->refusal = authenticate(request);
     if (preparing->refusal == NULL) preparing->refusal = admit(request);
+    /* Waiters have their own limit. Counted here, they would keep their caller from using or releasing the lock. */
+    if (request->call.command->scope == EVD_WRITES_LOCKS) evd_edge_leave(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take(request);
 }
 

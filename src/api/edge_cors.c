@@ -4,7 +4,8 @@
  */
 #include "edge_private.h"
 
-#define REQUEST_HEADERS "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent"
+#define REQUEST_HEADERS                                                                                                \
+    "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent, Lock-Token"
 #define EXPOSED_HEADERS "ETag, Location, Retry-After, Preference-Applied, X-Request-Id, Idempotency-Replayed"
 
 static bool is_allowed(struct evd_edge *edge, struct evd_text origin) {

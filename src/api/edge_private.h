@@ -163,6 +163,11 @@ struct evd_edge_reply *evd_edge_refuse_json(struct evd_edge_request *request);
  * wrong. */
 struct evd_edge_reply *evd_edge_take(struct evd_edge_request *request);
 
+/* edge_lock.c */
+
+/** Reads the Lock-Token header into the call. NULL, or a 400. */
+struct evd_edge_reply *evd_edge_take_lock_token(struct evd_edge_request *request);
+
 /* edge_call.c */
 
 /** Hand the request to a worker. */

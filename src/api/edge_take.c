@@ -165,6 +165,7 @@ static struct evd_edge_reply *take_query(struct evd_edge_request *request) {
 struct evd_edge_reply *evd_edge_take(struct evd_edge_request *request) {
     struct evd_edge_reply *refusal = take_key(request);
     if (refusal == NULL) refusal = take_conditions(request);
+    if (refusal == NULL) refusal = evd_edge_take_lock_token(request);
     if (refusal == NULL) refusal = take_query(request);
     evd_edge_take_wait(request);
     return refusal;

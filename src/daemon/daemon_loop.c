@@ -129,6 +129,7 @@ static void on_linger_over(uv_timer_t *timer) {
     daemon->stage = EVD_STAGE_ENDING;
     evd_http_server_quiesce(daemon->servers[EVD_DOOR_API]);
     evd_http_server_quiesce(daemon->servers[EVD_DOOR_CONTROL]);
+    evd_daemon_stop_locks(daemon);
     evd_operations_release(daemon->operations);
     evd_driver_stop(daemon->driver); /* what is left goes on at the next start */
     log_event(daemon, EVD_LOG_INFO, "stopped-accepting");

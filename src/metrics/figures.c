@@ -7,6 +7,7 @@
 #include "evidenced/operation/driver.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/store/store.h"
+#include "lock_metrics.h"
 
 #include <stdatomic.h>
 #include <unistd.h>
@@ -252,6 +253,7 @@ struct evd_figures *evd_figures_new(const struct evd_command *const *commands, s
     for (int code = 0; code < EVD_OUTCOME_COUNT; code++)
         figures->outcome_names[code] = evd_outcome_entry_of((enum evd_outcome_code)code)->name;
     declare_requests(figures);
+    evd_lock_metrics_declare(figures->metrics, &figures->runtime);
     declare_sources(figures);
     evd_metrics_seal(figures->metrics);
     return figures;

@@ -158,6 +158,8 @@ static struct evd_outcome refuse(struct evd_call *call) {
     if (call->command->commit != EVD_COMMIT_READ && call->reads->met_unknown_name)
         return evd_refused(EVD_REASON_WRITER_FLOOR,
                            EVD_TEXT("A newer version of the service wrote records this one does not fully know."));
+    outcome = evd_locking_refuse(call);
+    if (outcome.code != EVD_OK) return outcome;
     return command->refuse == NULL ? evd_ok() : command->refuse(call);
 }
 

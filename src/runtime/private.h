@@ -9,6 +9,7 @@
 #include "runtime/definition_cache.h"
 #include "runtime/inflight.h"
 #include "runtime/lanes.h"
+#include "runtime/locking_hooks.h"
 #include "runtime/queue.h"
 
 #include <pthread.h>
@@ -16,6 +17,7 @@
 struct evd_runtime {
     struct evd_runtime_options options;
     struct evd_lanes *lanes;
+    struct evd_locks *locks;
     struct evd_inflight *in_flight;
     struct evd_definition_cache *definitions;
 

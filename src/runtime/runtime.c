@@ -40,6 +40,7 @@ bool evd_command_may_return(const struct evd_command *command, enum evd_outcome_
     if (command->commit == EVD_COMMIT_READ) return false;
     if (code == EVD_COMMAND_DIGEST_MISMATCH) return evd_command_is_ledgered(command);
     if (code == EVD_PRECONDITION_FAILED || code == EVD_PRECONDITION_REQUIRED) return command->conditional;
+    if (code == EVD_LOCK_NOT_HELD || code == EVD_LOCK_UNAVAILABLE) return evd_command_is_fenceable(command);
     if (code == EVD_LOCKED || code == EVD_BUSY) return command->lanes != NULL;
     return code == EVD_OUTCOME_UNKNOWN || code == EVD_STORE_IS_FULL || code == EVD_CLOCK_DRIFT ||
            code == EVD_SIZE_LIMIT_EXCEEDED;
@@ -140,10 +141,15 @@ static void finish(struct evd_runtime *runtime, struct evd_call *call) {
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)
         evd_arena_done(&call->parts.arenas[i]);
     leave_lanes(runtime, call);
+    if (!evd_locking_finish(call)) return;
     tell_begun(runtime, call);
     bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
     if (EVD_CANARY(REVOCATION_NOT_AWAITED)) awaits = false;
     if (!awaits || is_drained(runtime, call)) answer(call);
+}
+
+void evd_runtime_finish(struct evd_call *call) {
+    finish(call->runtime, call);
 }
 
 static void finish_with(struct evd_runtime *runtime, struct evd_call *call, enum evd_outcome_code code) {
@@ -229,6 +235,7 @@ static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
     evd_inflight_enter(runtime->in_flight, call);
     EVD_CALL_CRASH_POINT(call, ATTEMPT_REGISTERED);
     bool again = evd_attempt_run(runtime, call);
+    evd_locking_end_attempt(call);
     leave_registry(runtime, call);
     if (again)
         retry(runtime, call);
@@ -250,6 +257,10 @@ static void enter_lanes(struct evd_runtime *runtime, struct evd_call *call) {
     run_attempt(runtime, call);
 }
 
+void evd_runtime_start(struct evd_call *call) {
+    if (evd_locking_start(call)) enter_lanes(call->runtime, call);
+}
+
 void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
     call->runtime = runtime;
     call->parts = (struct evd_parts){.timeout_ms = call->deadline_ms - now_ms(runtime)};
@@ -263,7 +274,7 @@ void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
     if (call->command->references) call->deadline_ms = now_ms(runtime) + call->parts.timeout_ms;
     if (call->command->lanes != NULL) call->lane_count = call->command->lanes(call, call->lane_studies);
     assert(call->lane_count < EVD_COMMAND_LANES || evd_uuid_compare(call->lane_studies[0], call->lane_studies[1]) < 0);
-    enter_lanes(runtime, call);
+    evd_runtime_start(call);
 }
 
 void evd_runtime_run_again(struct evd_runtime *runtime, struct evd_call *call) {
@@ -290,6 +301,8 @@ static void post_due(struct evd_runtime *runtime, int64_t now) {
 void evd_runtime_tick(struct evd_runtime *runtime) {
     int64_t now = now_ms(runtime);
     post_due(runtime, now);
+    evd_coordinator_tick(evd_locks_enter(runtime->locks));
+    evd_locks_leave(runtime->locks);
     answer_waiting(evd_inflight_tick(runtime->in_flight, now));
     struct evd_call *expired = evd_lanes_expire(runtime->lanes, now);
     while (expired != NULL) {
@@ -366,6 +379,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     runtime->queue.most = options->queue;
     runtime->queue.few = options->workers / 2 + 1; /* the others are for what goes on */
     runtime->lanes = evd_lanes_new();
+    runtime->locks = evd_locks_new(options->clock);
     runtime->in_flight = evd_inflight_new();
     runtime->definitions = evd_definition_cache_new(EVD_DEFINITION_CACHE_BYTES);
     (void)pthread_mutex_init(&runtime->mutex, NULL);
@@ -410,6 +424,7 @@ void evd_runtime_close(struct evd_runtime *runtime) {
     evd_definition_cache_free(runtime->definitions);
     evd_inflight_free(runtime->in_flight);
     evd_lanes_free(runtime->lanes);
+    evd_locks_free(runtime->locks);
     (void)pthread_cond_destroy(&runtime->timer);
     (void)pthread_cond_destroy(&runtime->work);
     (void)pthread_mutex_destroy(&runtime->mutex);

@@ -254,6 +254,8 @@ static void import(void) {
 START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_and_succeeds_next) {
     size_t count;
     const struct evd_command *const *table = evd_command_table(&count);
+    for (size_t i = 0; i < count; i++)
+        times[i] += strstr(table[i]->path, "/lock") != NULL; /* test_locks.c */
     set_up();
     extract();
     type();

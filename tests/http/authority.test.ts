@@ -70,6 +70,8 @@ type Role = Schemas['Role'];
 
 // Who may call what, written apart from the service. Every operation there is has to be in it.
 const rights: [Role[], string[]][] = [
+  [['admin', 'reviewer', 'reconciler'], ['acquireLock', 'renewLock', 'releaseLock']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getLock']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [
     'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory',
     'getSession', 'listSessionVersions', 'getSessionVersion', 'getSessionChanges', 'getSessionById', 'listSessionVersionsById', 'getSessionVersionById', 'getSessionChangesById',
@@ -96,6 +98,7 @@ for (const role of ['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observe
     for (const { method, path, operation } of commands) {
       const { operationId } = operation;
       if (operationId === 'createProject') continue; // by scope: below
+      if (path.startsWith('/v1/operator/')) continue; // NotFound for every role
       const allowed = mayCall.get(operationId);
       assert.ok(allowed !== undefined, `${operationId} is not in the table`);
       const { problem, text, status } = await person.ask(method.toUpperCase(), review.filled(path, ids), exampleOf(operation));

@@ -247,6 +247,7 @@ static void measure_all(struct bench *bench) {
         count_exhausted(bench, reviewers[i], false);
     }
     measure_messages(bench);
+    bench_measure_locks(bench->setting);
     measure_memory(bench, BENCH_CHANGED);
     measure_memory(bench, BENCH_QUESTIONS);
 }

@@ -64,6 +64,7 @@ static const struct target {
                {"import-scale", "time per row, relative to a tenth of the rows", RATIO, false, 1.3},
                {"import-scale-memory", "MiB", VALUE, false, 400},
                {"import-scale-save-p99", "relative to no import", RATIO, false, 2},
+               {"lock-repeat", "per second", VALUE, true, 500000},
                {"resident-idle", "MiB", VALUE, false, 64},
                {"memory-save-200", "KiB", VALUE, false, 256}};
 

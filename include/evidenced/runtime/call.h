@@ -94,6 +94,7 @@ struct evd_call {
     struct evd_options options;
     const struct evd_argument *arguments; /* one per entry of command->query; NULL: none given */
     struct evd_conditions conditions;
+    struct evd_call_locking locking;
     int64_t deadline_ms; /* monotonic */
     void (*done)(struct evd_call *call);
     void *owner;

@@ -18,6 +18,7 @@
 #include "evidenced/domain/authority.h"
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
+#include "evidenced/runtime/locking.h"
 #include "evidenced/runtime/parameter.h"
 
 struct evd_call;
@@ -50,6 +51,7 @@ enum evd_write_scope {
     EVD_WRITES_EXPOSURES,   /* exposures: decided on what never changes, each once by its key; never a Study */
     EVD_WRITES_OPERATION,   /* an operation, its batches and the studies they bring; a lane's Study if it has one */
     EVD_WRITES_DEFINITIONS, /* what an administrator sets up */
+    EVD_WRITES_LOCKS,       /* the home map, or a Study's lock token */
     EVD_WRITES_INSTANCES    /* what the fleet keeps of itself, and nothing else: the fleet cannot forbid it */
 };
 
@@ -85,6 +87,8 @@ struct evd_command {
     struct evd_outcome (*refuse)(struct evd_call *call);
     void (*derive)(struct evd_call *call);
     void (*keep)(struct evd_call *call); /* NULL: nothing is kept */
+    /* After a successful attempt, for commands that use the lock coordinator; may set the outcome and the receipt. */
+    enum evd_next_step (*then)(struct evd_call *call);
 };
 
 /** The lane of a command on the study its path names. */

@@ -118,6 +118,9 @@ static void studies_judge(struct evd_call *call, struct evd_verification *verifi
             (void)evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION, study->base.id, found[i].citation);
         judge_identities(call, study, &found[i]);
         judge_members(call, study, &found[i]);
+        if (study->lock_token.size_bytes > 0 && !evd_lock_token_parse(study->lock_token, &(struct evd_lock_token){0}))
+            evd_verify_note(call, EVD_CHECK_STAMP, EVD_IN_STUDY, study->base.id, EVD_TEXT("a lock token"),
+                            study->lock_token);
         if (study->removed != NULL)
             evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY, study->base.id,
                             EVD_TEXT("in no list: it was removed"), EVD_TEXT("a place in lists"));
