@@ -19,7 +19,8 @@ endif
 endif
 endif
 # Other people's headers are not held to our warnings.
-LIBRARY_CFLAGS = $(PKG_CFLAGS:-I%=-isystem %)
+# On Debian 13 xlsxwriter adds the minizip directory, whose zip.h would hide that of libzip.
+LIBRARY_CFLAGS = $(patsubst -I%,-isystem %,$(filter-out -I%/minizip,$(PKG_CFLAGS)))
 
 VERSION := $(shell cat VERSION)
 O       := $(BUILD)/$(PROFILE)
