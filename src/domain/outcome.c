@@ -35,6 +35,11 @@ const char *evd_reason_name(enum evd_reason reason) {
     return NULL;
 }
 
+struct evd_outcome evd_size_exceeded(struct evd_arena *arena, size_t limit, const char *what) {
+    return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
+                                .detail = evd_text_print(arena, "The limit is %zu %s.", limit, what)};
+}
+
 void evd_errors_init(struct evd_errors *errors, struct evd_arena *arena) {
     *errors = (struct evd_errors){.arena = arena};
 }

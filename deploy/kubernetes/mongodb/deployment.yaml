@@ -107,7 +107,7 @@ spec:
       volumes:
         - name: data # the control socket, and large bodies while their requests last
           emptyDir:
-            sizeLimit: 1Gi
+            sizeLimit: 3Gi
         - name: jwks
           configMap:
             name: evidenced-jwks

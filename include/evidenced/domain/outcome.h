@@ -93,6 +93,9 @@ static inline struct evd_outcome evd_refused(enum evd_reason reason, struct evd_
     return (struct evd_outcome){.code = EVD_REFUSED, .reason = reason, .detail = detail};
 }
 
+/** SizeLimitExceeded, with the detail "The limit is <limit> <what>." in the arena. */
+struct evd_outcome evd_size_exceeded(struct evd_arena *arena, size_t limit, const char *what);
+
 void evd_errors_init(struct evd_errors *errors, struct evd_arena *arena);
 
 /** Note one more. pointer and message must live in the arena or be static. Past EVD_LIMIT_VALIDATION_ERRORS only the
