@@ -4,7 +4,7 @@
 
 struct candidate {
     evd_uuid id;
-    struct evd_text title_key;
+    struct evd_text title_key, former_title_key;
     unsigned fields;
     bool is_stored;
 };
@@ -42,6 +42,8 @@ void evd_matcher_load(struct evd_matcher *matcher, evd_uuid key, const struct ev
         if (study == NULL) {
             study = candidate_new(matcher, holders[i].study, holders[i].title_key);
             study->fields = (unsigned)holders[i].fields;
+            if (holders[i].former_title_key.size_bytes > 0)
+                study->former_title_key = evd_text_copy(matcher->holders.arena, holders[i].former_title_key);
             study->is_stored = true;
             evd_uuid_map_put(&matcher->stored, study->id, study);
         }
@@ -61,6 +63,9 @@ static void search_identifier(struct search *search, const struct holder *first,
     size_t count = 0;
     for (const struct holder *holder = first; holder != NULL; holder = holder->next) {
         enum evd_title_match agreement = evd_title_compare(title_key, holder->study->title_key);
+        if (agreement < EVD_TITLE_SIMILAR &&
+            evd_title_compare(title_key, holder->study->former_title_key) >= EVD_TITLE_SIMILAR)
+            agreement = EVD_TITLE_SIMILAR;
         count++;
         if (agreement == EVD_TITLE_DIFFERENT) continue;
         if (agreement == EVD_TITLE_MISSING && first->next != NULL) {
@@ -147,8 +152,10 @@ struct evd_match evd_matcher_match(struct evd_matcher *matcher, const struct evd
 
 struct evd_identity_holder evd_identity_holder_of(const struct evd_study *study, struct evd_arena *arena) {
     struct evd_study_row row = evd_study_row_of(study);
-    return (struct evd_identity_holder){
-        .study = study->base.id, .title_key = evd_title_key(study->title, arena), .fields = evd_study_row_fields(&row)};
+    return (struct evd_identity_holder){.study = study->base.id,
+                                        .title_key = evd_title_key(study->title, arena),
+                                        .former_title_key = study->former_title_key,
+                                        .fields = evd_study_row_fields(&row)};
 }
 
 bool evd_identity_is_held_by(const struct evd_study_identity *identity, evd_uuid study) {

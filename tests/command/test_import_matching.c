@@ -102,7 +102,7 @@ START_TEST(records_that_share_an_identifier_match_only_by_title) {
     (void)undo(first);
     ck_assert_ptr_nonnull(study_of(first)->removed);
     correct(study_of(second), "\"title\":\"Rest\"", EVD_OK);
-    (void)import("title,doi\nRest,10.1/s\nSalt,10.1/s\nWalking,10.1/s\n", "1 2 0");
+    (void)import("title,doi\nRest,10.1/s\nSalt,10.1/s\nSleep,10.1/s\nWalking,10.1/s\n", "1 3 0");
     evd_uuid other = import("title\nSalt\n", "1 0 0");
     correct(study_of(other), "\"doi\":\"10.1/s\"", EVD_VALIDATION_FAILED);
     correct(study_of(other), "\"doi\":\"10.1/s\",\"title\":\"Sugar\"", EVD_OK);

@@ -4,6 +4,7 @@
  */
 #include "commands/study/identities.h"
 #include "evidenced/domain/study.h"
+#include "evidenced/domain/title.h"
 
 struct correct_study {
     const struct evd_study *study;
@@ -104,6 +105,8 @@ static void correct_derive(struct evd_call *call) {
     struct correct_study *state = call->state;
     struct evd_study *study = state->corrected;
     study->metadata_seq++;
+    if (study->former_title_key.size_bytes == 0 && !evd_text_equal(study->title, state->study->title))
+        study->former_title_key = evd_title_key(state->study->title, evd_call_arena(call));
     evd_identities_move(&state->identities, state->study, study);
     evd_identities_write(&state->identities);
     EVD_REPLACE_RECORD(call, study, study);
