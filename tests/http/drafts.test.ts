@@ -287,6 +287,7 @@ test('more than one Save can carry is SizeLimitExceeded; what a draft holds can 
   await mine.put({ participants: 1 });
   const large = Object.fromEntries(Array.from({ length: 50 }, (_, i) => [`q${i}`, '\u{1F9EA}'.repeat(5000)]));
   const problem = await mine.refused('SizeLimitExceeded', large);
+  assert.match(problem.detail, /983040 bytes/);
   assert.deepEqual([problem['limit'], problem['etag']], ['draftContent', undefined]);
   const { q0: _, ...fits } = large;
   await mine.put(fits);

@@ -225,7 +225,7 @@ test('a file nobody can read is refused whole, with the place', async () => {
     ['no column anybody knows', 'foo,bar\n1,2\n', {}, ['noKnownColumn', 1, undefined]],
     ['one field twice', 'title,doi,DOI\nA,10.2000/x,10.2000/y\n', {}, ['sameFieldTwice', 1, 'DOI']],
     ['a label that is no column', 'title\nA\n', { query: '?label=nope' }, ['unknownColumn', undefined, 'nope']],
-    ['bytes that are no UTF-8', bytes('\ufefftitle,doi\nA,10.2000/x\nB', [0xff], ',10.2000/y\n'), {}, ['invalidUtf8', 3, 'title']],
+    ['an unknown encoding', bytes('title\nB', [0x81]), {}, ['invalidUtf8', undefined, undefined]],
     ['a NUL', bytes('title,doi\nA', [0], ',10.2000/x\n'), {}, ['nulByte', 2, 'title']],
     ['a quote nothing ends', 'title,doi\n"A,10.2000/x\n', {}, ['unterminatedQuote', 2, 'title']],
     ['a stray quote', 'title,doi\n"A"b,10.2000/x\n', {}, ['strayQuote', 2, 'title']],
@@ -366,7 +366,7 @@ test('TSV and RIS are what they say; anything else is UnsupportedMediaType', asy
   const [first] = await rowsOf(read.id, 'added');
   const study = await studyOf(first!);
   assert.deepEqual([read.counts.added, study.title, study.authors, study.year], [2, 'A title', 'Doe, J.; Roe, R.', 2019]);
-  for (const type of ['application/json', 'text/plain', 'application/vnd.ms-excel', 'text/csv; charset=iso-8859-1', ''])
+  for (const type of ['application/json', 'image/png', ''])
     assert.equal((await send(file(fresh(1)), { type })).problem.outcome, 'UnsupportedMediaType', type);
   const coded = await review.admin.ask('POST', `${review.path}/imports`, { text: 'x', headers: { 'Content-Type': csv, 'Content-Encoding': 'gzip' } });
   assert.equal(coded.problem.outcome, 'UnsupportedMediaType');

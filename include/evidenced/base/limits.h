@@ -79,10 +79,9 @@
 #define EVD_LIMIT_REVIEWER_CLAIMS 100 /* studies in a project; a quarter of that in one stage */
 
 /* Files of references. */
-#define EVD_LIMIT_IMPORT_COLUMNS      500
-#define EVD_LIMIT_IMPORT_CELL_BYTES   (1 * EVD_MIB) /* of a column nobody reads; a field's own bound is smaller */
-#define EVD_LIMIT_IMPORT_READER_BYTES (4 * EVD_MIB) /* the arena a file is read in */
-#define EVD_LIMIT_IMPORT_ROW_BYTES    (2 * EVD_MIB) /* and that of one of its rows */
+#define EVD_LIMIT_IMPORT_COLUMNS    500
+#define EVD_LIMIT_IMPORT_CELL_BYTES (1 * EVD_MIB) /* of a column nobody reads; a field's own bound is smaller */
+#define EVD_LIMIT_IMPORT_ROW_BYTES  (2 * EVD_MIB) /* the arena of one row */
 
 /* Imports. */
 #define EVD_LIMIT_IDENTITY_HOLDERS   2000            /* studies that share one identifier */
@@ -114,6 +113,6 @@ _Static_assert(EVD_LIMIT_CAPACITY <= EVD_LIMIT_SUMMARY_MEMBERS, "a full form fit
 
 _Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_IMPORT_KEPT_BYTES, "the largest file can be kept");
 _Static_assert(EVD_LIMIT_IMPORT_BATCH_BYTES <= EVD_LIMIT_DOCUMENT_BYTES / 2, "a batch is one document");
-_Static_assert(EVD_LIMIT_IMPORT_BATCH * 6 + 100 <= EVD_LIMIT_WRITES, "a batch's studies fit one commit");
+_Static_assert(EVD_LIMIT_IMPORT_BATCH * 24 + 100 <= EVD_LIMIT_WRITES, "a batch's studies fit one commit");
 
 #endif

@@ -166,7 +166,10 @@ struct evd_outcome evd_draft_refuse_size(struct evd_call *call, const struct evd
     if (is_short && fits(call, content)) return evd_ok();
     return (struct evd_outcome){
         .code = EVD_SIZE_LIMIT_EXCEEDED,
-        .detail = EVD_TEXT("This is more than one Save can carry. Nothing was stored: save what there is, then go on."),
+        .detail = evd_text_print(
+            evd_call_arena(call),
+            "The limit is %zu bytes and %d answers in a draft. Nothing was stored: save what there is, then go on.",
+            EVD_LIMIT_DRAFT_CONTENT_BYTES, EVD_LIMIT_PINS),
         .members = EVD_TEXT("\"limit\":\"draftContent\"")};
 }
 

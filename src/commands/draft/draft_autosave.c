@@ -184,8 +184,10 @@ static struct evd_outcome too_many_copies(struct evd_call *call, const struct au
     struct evd_text members = evd_draft_members(call, state->draft);
     return (struct evd_outcome){
         .code = EVD_SIZE_LIMIT_EXCEEDED,
-        .detail = EVD_TEXT("Too many copies of this draft are waiting to be looked at, so this one was not kept. Keep "
-                           "it open, and adopt or discard some of the others."),
+        .detail = evd_text_print(evd_call_arena(call),
+                                 "The limit is %d copies of a draft, so this one was not kept. Keep it open, and adopt "
+                                 "or discard some of the others.",
+                                 EVD_LIMIT_DRAFT_COPIES),
         .members =
             evd_text_print(evd_call_arena(call), "\"limit\":\"draftCopies\"," EVD_TEXT_FMT, EVD_TEXT_ARG(members))};
 }
@@ -221,7 +223,12 @@ static struct evd_outcome refuse_first(struct evd_call *call, const struct autos
     if (state->form_version > state->form->published_seq)
         return evd_invalid(call, "/formVersion", EVD_ERROR_UNKNOWN_FORM_VERSION);
     if (state->heads >= EVD_LIMIT_SESSION_HEADS - HEADS_IN_RESERVE)
-        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED, .members = EVD_TEXT("\"limit\":\"sessions\"")};
+        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
+                                    .detail = evd_size_exceeded(evd_call_arena(call),
+                                                                EVD_LIMIT_SESSION_HEADS - HEADS_IN_RESERVE,
+                                                                "sessions on a study's form")
+                                                  .detail,
+                                    .members = EVD_TEXT("\"limit\":\"sessions\"")};
     return evd_ok();
 }
 

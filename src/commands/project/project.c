@@ -125,7 +125,7 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
             return evd_invalid(call, evd_text_print(evd_call_arena(call), "/roles/%zu", i).bytes,
                                EVD_ERROR_UNKNOWN_ROLE);
     if (state->before == NULL && state->member_count >= EVD_LIMIT_PROJECT_MEMBERS)
-        return evd_outcome_of(EVD_SIZE_LIMIT_EXCEEDED);
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PROJECT_MEMBERS, "members in a project");
     if (!grants_admin(request) && !other_admin_remains(state, request->investigator))
         return evd_invalid(call, "/roles", EVD_ERROR_LAST_ADMIN);
     return evd_ok();

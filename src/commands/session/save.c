@@ -256,7 +256,8 @@ static struct evd_outcome validate(struct evd_call *call, struct save *state) {
     if (state->errors.total > 0) return evd_errors_outcome(&state->errors);
     withdraw_below(state);
     state->pins = evd_pins_overlay(state->read.base_pins, state->changes, state->change_count, evd_call_arena(call));
-    if (state->pins.count > EVD_LIMIT_PINS) return evd_outcome_of(EVD_SIZE_LIMIT_EXCEEDED);
+    if (state->pins.count > EVD_LIMIT_PINS)
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PINS, "answers in a session");
     if (form_version_fits(call, state)) {
         if (is_complete(call))
             check_whole(call, state);

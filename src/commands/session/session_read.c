@@ -159,16 +159,19 @@ static struct evd_outcome refuse_draft(struct evd_call *call, const struct evd_s
 }
 
 /* The study's summary has room for one more member of this form. */
-static bool fits_summary(const struct evd_session_reads *read) {
+static struct evd_outcome refuse_size(struct evd_call *call, const struct evd_session_reads *read) {
     const struct evd_canonical_summary *summary = read->study->summary;
     bool new_form = evd_summary_find(summary, read->form->base.id) == NULL;
-    if (new_form && summary != NULL && summary->forms.count >= EVD_LIMIT_SUMMARY_FORMS) return false;
-    if (read->session_count >= EVD_LIMIT_SESSION_HEADS) return false; /* there may be more than were read */
+    if (new_form && summary != NULL && summary->forms.count >= EVD_LIMIT_SUMMARY_FORMS)
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SUMMARY_FORMS, "forms on a study");
+    if (read->session_count >= EVD_LIMIT_SESSION_HEADS) /* there may be more than were read */
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SESSION_HEADS, "sessions on a study's form");
     size_t members = 0;
     for (size_t i = 0; i < read->session_count; i++)
         members += read->sessions[i]->version_seq > 0;
     bool is_member = read->session != NULL && read->session->version_seq > 0;
-    return is_member || members < EVD_LIMIT_SUMMARY_MEMBERS;
+    if (is_member || members < EVD_LIMIT_SUMMARY_MEMBERS) return evd_ok();
+    return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SUMMARY_MEMBERS, "reviewers on a study's form");
 }
 
 struct evd_outcome evd_session_refuse_unrenderable(const struct evd_session_reads *read) {
@@ -196,7 +199,7 @@ struct evd_outcome evd_session_refuse_held(struct evd_call *call, const struct e
                                            struct evd_session_bases bases) {
     bool held = !EVD_CANARY(DRAFT_HELD_IGNORED) && is_held(call, read, bases);
     if (held) return evd_draft_held(call, read->draft, &read->keeping);
-    return fits_summary(read) ? evd_ok() : evd_outcome_of(EVD_SIZE_LIMIT_EXCEEDED);
+    return refuse_size(call, read);
 }
 
 void evd_session_keep(struct evd_call *call, const struct evd_session_reads *read) {

@@ -36,7 +36,9 @@ static struct evd_outcome refuse_columns(struct evd_call *call) {
     if (page->corrupt) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (export == NULL) export = begin(call, page->form);
     bool fits = page->version == NULL || evd_dataset_add(&export->dataset, page->version);
-    return evd_outcome_of(fits ? EVD_OK : EVD_SIZE_LIMIT_EXCEEDED);
+    return fits ? evd_ok()
+                : evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_EXPORT_COLUMNS,
+                                    "questions and options in an export");
 }
 
 bool evd_export_take_columns(struct evd_call *call, bool *ret_complete) {

@@ -122,7 +122,7 @@ spec:
     {{- if .Values.mongodb.uri }}
     - name: data
       emptyDir:
-        sizeLimit: 1Gi
+        sizeLimit: 3Gi
     {{- end }}
     - name: jwks
       configMap:
