@@ -1,5 +1,7 @@
 // Claims and screening, as a team uses them.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { newKey, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
@@ -221,4 +223,26 @@ test('a duplicated unit gets new ids, remapped references and provenance', async
   assert.deepEqual(copies.map(copy => copy.copiedFrom), saved.answers.map((answer: Schemas['AnswerReceipt']) => answer.revision));
   assert.deepEqual(copies.map(copy => copy.value), ['High', 'Aspirin', [copies[1]!.path![1]!.element]]);
   await verified(review);
+});
+
+test('evidencectl manages profiles, batches, claims and conflicts', async () => {
+  const { review, ada, ben, admin } = await team(2);
+  const screening = await Screening.add(review, dual), { stage } = screening, tokenFile = `${daemon.control}.token`;
+  writeFileSync(tokenFile, admin.token, { mode: 0o600 });
+  const ctl = (words: string, input = '') => execFileSync(`${process.env['EVIDENCED_BIN']}/evidencectl`,
+    [...words.split(' '), '--server', daemon.api, '--token-file', tokenFile, '--project', review.project], { encoding: 'utf8', input }).trim();
+  const profile = ctl('profile create examples/profile.json');
+  ctl(`profile edit - --profile ${profile}`, JSON.stringify({ baseVersion: 1, definition: single }));
+  assert.match(ctl(`profile show ${profile}`), /single/);
+  assert.match(ctl('profile list'), /Title and abstract/);
+  assert.equal(ctl(`batch open ${stage} ${review.studies[0]} --reviewer ${ada.id}`), '1 opened');
+  assert.equal(ctl(`batch open ${stage} --count 5000`), '2 opened');
+  const study = (await screening.next(ada)).study!;
+  assert.ok(ctl(`claim list ${stage}`).includes(ada.id));
+  ctl(`claim release ${stage} --study ${study} --reviewer ${ada.id}`);
+  assert.match(ctl(`batch list ${stage}`), /claimReleased.*batchOpened.*granted/s);
+  await Promise.all([body(screening.decide(ada, study, 'include')), body(screening.decide(ben, study, 'exclude'))]);
+  const votes = ctl(`conflict list ${screening.profile}`).match(/[0-9a-f-]{36}/g)!.slice(1);
+  ctl(`conflict resolve ${stage} ${votes.join(' ')} --study ${study} --decision exclude`);
+  assert.equal((await screening.read(admin, study)).outcome?.finalResult, 'Excluded');
 });

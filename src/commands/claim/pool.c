@@ -127,6 +127,7 @@ static void expire_derive(struct evd_call *call) {
         state->updates[i].study->maintenance_sequence++;
         evd_study_update_write(call, &state->updates[i]);
     }
+    call->receipt = EVD_TEXT("{}");
     evd_job_run_of(call)->again = state->count == EXPIRY_BATCH;
 }
 

@@ -142,9 +142,11 @@ static const struct evd_form_session *session_at(const struct work *state, size_
 }
 
 static bool needs_updating(const struct evd_form_session *session, const struct evd_form *form) {
-    return form != NULL && evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version,
-                                           form->published_seq, form->policies.items,
-                                           form->policies.count) == EVD_STANDING_NEEDS_UPDATING;
+    if (form == NULL) return false;
+    enum evd_standing standing =
+        evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version, form->published_seq,
+                        form->policies.items, form->policies.count);
+    return standing == EVD_STANDING_NEEDS_UPDATING || standing == EVD_STANDING_PINNED_OLDER_NOT_COUNTED;
 }
 
 static void work_read(struct evd_call *call) {

@@ -176,6 +176,7 @@ static struct evd_outcome history_refuse(struct evd_call *call) {
     const struct screening *state = call->state;
     if (state->profile == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     const struct evd_profile_summary *entry = evd_screening_find(state->study, call->ids.profile);
+    if (entry->votes.count == 0) return evd_ok();
     if (sees_votes(call, evd_screening_evaluate(entry, state->profile, evd_call_arena(call)))) return evd_ok();
     return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Reviewers cannot read votes while the study still needs one."));
 }

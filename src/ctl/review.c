@@ -1,0 +1,232 @@
+/* Screening profiles, conflicts, claims and batches. */
+#include "body.h"
+#include "file.h"
+
+#include "evidenced/base/limits.h"
+
+/* A verb in a project whose first operand is an id. */
+#define ON_ID(verb, synopsis, count, optional, required)                                                               \
+    .name = (verb), .operands = (synopsis), .operand = EVD_CTL_OPERAND_ID, .least = 1, .most = (count),                \
+    .takes = (optional) | (required) | EVD_CTL_TAKES(PROJECT), .needs = (required) | EVD_CTL_TAKES(PROJECT)
+
+static const char *first_id(struct evd_ctl *ctl) {
+    return evd_ctl_canonical_id(ctl, ctl->operands[0]);
+}
+
+/* One member of a resource, as text in the run's arena. */
+static enum evd_ctl_exit look_up(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *member,
+                                 struct evd_text *ret_text) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    *ret_text = evd_ctl_cell(ctl, response.json, member);
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+static json_int_t number_in(struct evd_text text) {
+    int64_t number;
+    return evd_text_to_i64(text, &number) ? number : 0;
+}
+
+static json_t *further_ids(struct evd_ctl *ctl) {
+    json_t *ids = json_array();
+    for (size_t i = 1; i < ctl->operand_count; i++)
+        json_array_append_new(ids, json_string(evd_ctl_canonical_id(ctl, ctl->operands[i])));
+    return ids;
+}
+
+static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
+    struct evd_ctl_answer response;
+    call.content_type = "application/json";
+    enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, ctl->operands[0], EVD_LIMIT_COMMAND_BODY_BYTES, &call.body);
+    if (status == EVD_CTL_DONE) status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) evd_ctl_print_line(evd_ctl_member(response.json, "id"));
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit create_profile(struct evd_ctl *ctl) {
+    return send_file(ctl, EVD_CTL_PATH_CREATE_PROFILE, NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_profile_create = {
+    .name = "profile create",
+    .operands = "FILE",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Create an unpublished screening profile and print its id.",
+    .details = "FILE, - for standard input, is JSON: {\"name\", \"definition\"}. See examples/profile.json.",
+    .run = create_profile,
+};
+
+static enum evd_ctl_exit edit_profile(struct evd_ctl *ctl) {
+    return send_file(ctl, EVD_CTL_PATH_EDIT_PROFILE, evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_profile_edit = {
+    .name = "profile edit",
+    .operands = "FILE",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE),
+    .summary = "Replace a profile's draft.",
+    .details = "FILE is JSON: {\"baseVersion\", \"definition\"}. `profile show` prints the version.",
+    .run = edit_profile,
+};
+
+static enum evd_ctl_exit list_profiles(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"PROFILE", "id"}, {"PUBLISHED", "publishedVersion"}, {"NAME", "name"}};
+    return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_PROFILES, NULL, columns, sizeof columns / sizeof *columns);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_profile_list = {
+    .name = "profile list",
+    .operands = "",
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "List a project's screening profiles.",
+    .run = list_profiles,
+};
+
+static enum evd_ctl_exit show_profile(struct evd_ctl *ctl) {
+    return evd_ctl_show(ctl, EVD_CTL_PATH_GET_PROFILE, first_id(ctl), NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_profile_show = {
+    ON_ID("profile show", "PROFILE", 1, EVD_CTL_READING, 0),
+    .summary = "Show a screening profile.",
+    .run = show_profile,
+};
+
+static enum evd_ctl_exit list_conflicts(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"STUDY", "studyId"}, {"VOTES", "outcome.inputs"}, {"TITLE", "title"}};
+    return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_CONFLICTS, first_id(ctl), columns, sizeof columns / sizeof *columns);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_conflict_list = {
+    ON_ID("conflict list", "PROFILE", 1, EVD_CTL_READING, 0),
+    .summary = "List the conflicts that await adjudication.",
+    .run = list_conflicts,
+};
+
+static enum evd_ctl_exit resolve_conflict(struct evd_ctl *ctl) {
+    struct evd_text profile, version;
+    if (ctl->operand_count < 3) return evd_ctl_misuse(ctl, "Give the stage and the ids of the conflicting votes.");
+    enum evd_ctl_exit status = look_up(ctl, EVD_CTL_PATH_GET_STAGE, first_id(ctl), "profileId", &profile);
+    if (status != EVD_CTL_DONE) return status;
+    if (profile.size_bytes == 0) return EVD_CTL_FAIL(ctl, "This stage has no screening profile.");
+    status = look_up(ctl, EVD_CTL_PATH_GET_PROFILE, profile.bytes, "publishedVersion", &version);
+    if (status != EVD_CTL_DONE) return status;
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_ADJUDICATE, first_id(ctl), NULL);
+    json_t *body = json_pack("{s:I, s:s, s:s*, s:o}", "profileVersion", number_in(version), "decision",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_DECISION), "reason",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_EXCLUSION_REASON), "inputs", further_ids(ctl));
+    return evd_ctl_make(ctl, &call, body, evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_conflict_resolve = {
+    ON_ID("conflict resolve", "STAGE VOTE...", EVD_CTL_OPERANDS - 2, EVD_CTL_CHANGING | EVD_CTL_TAKES(EXCLUSION_REASON),
+          EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(DECISION)),
+    .summary = "Adjudicate a conflict.",
+    .details = "The votes are the ids that `conflict list` prints. It is refused if one was corrected since.",
+    .run = resolve_conflict,
+};
+
+static enum evd_ctl_exit list_claims(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"STUDY", "studyId"}, {"REVIEWER", "reviewerId"}, {"KIND", "kind"}, {"UNTIL", "leaseExpiresAt"}};
+    json_t *studies;
+    enum evd_ctl_exit status = evd_ctl_ask_all(ctl, EVD_CTL_PATH_LIST_CLAIMS, first_id(ctl), &studies);
+    if (status != EVD_CTL_DONE) return status;
+    json_t *claims = json_array();
+    for (size_t i = 0; i < json_array_size(studies); i++)
+        json_array_extend(claims, json_object_get(json_array_get(studies, i), "claims"));
+    evd_ctl_show_table(ctl, claims, columns, sizeof columns / sizeof *columns);
+    json_decref(claims);
+    json_decref(studies);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_claim_list = {
+    ON_ID("claim list", "STAGE", 1, EVD_CTL_READING, 0),
+    .summary = "List who holds which study, and until when.",
+    .run = list_claims,
+};
+
+static enum evd_ctl_exit release_claim(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_RELEASE_CLAIM, first_id(ctl), NULL);
+    return evd_ctl_make(ctl, &call, json_pack("{s:s}", "reviewerId", evd_ctl_id(ctl, EVD_CTL_OPTION_REVIEWER)),
+                        evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_claim_release = {
+    ON_ID("claim release", "STAGE", 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(REVIEWER)),
+    .summary = "Release a reviewer's claim. Their draft is kept.",
+    .run = release_claim,
+};
+
+/* Each request has a key derived from its plan version, so a repeated run replays the parts that succeeded. */
+static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t wanted) {
+    size_t opened = 0;
+    ctl->repeat = evd_text_print(&ctl->arena, " --plan-version %lld", (long long)plan).bytes;
+    for (bool more = true; more; plan++) {
+        size_t count = wanted - opened < EVD_LIMIT_STUDY_BATCH ? wanted - opened : EVD_LIMIT_STUDY_BATCH;
+        const char *step = evd_text_print(&ctl->arena, "batch %lld", (long long)plan).bytes;
+        struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_OPEN_BATCH, first_id(ctl), step);
+        struct evd_ctl_answer response;
+        json_t *body = json_pack("{s:I, s:s*, s:o}", "planVersion", plan, "reviewerId",
+                                 evd_ctl_id(ctl, EVD_CTL_OPTION_REVIEWER), wanted > 0 ? "count" : "studies",
+                                 wanted > 0 ? json_integer((json_int_t)count) : further_ids(ctl));
+        enum evd_ctl_exit status = evd_ctl_send(ctl, &call, body, &response);
+        if (status != EVD_CTL_DONE) return status;
+        size_t added = json_array_size(json_object_get(response.json, "studies"));
+        opened += added;
+        more = opened < wanted && (added == count || json_is_true(json_object_get(response.json, "more")));
+        if (!evd_ctl_print_json(ctl, &response)) (void)printf("%zu opened%s\n", opened, more ? " so far" : "");
+        evd_ctl_answer_done(&response);
+    }
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit open_batch(struct evd_ctl *ctl) {
+    size_t wanted = evd_ctl_number(ctl, EVD_CTL_OPTION_SAMPLE, 0);
+    struct evd_text plan = evd_text_from(evd_ctl_value(ctl, EVD_CTL_OPTION_PLAN_VERSION));
+    if ((wanted > 0) == (ctl->operand_count > 1))
+        return evd_ctl_misuse(ctl, "Give either --count or the ids of studies.");
+    enum evd_ctl_exit status = plan.size_bytes > 0
+                                   ? EVD_CTL_DONE
+                                   : look_up(ctl, EVD_CTL_PATH_POOL_LEDGER, first_id(ctl), "planVersion", &plan);
+    return status == EVD_CTL_DONE ? open_parts(ctl, number_in(plan), wanted) : status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_batch_open = {
+    ON_ID("batch open", "STAGE [STUDY...]", EVD_CTL_OPERANDS - 2,
+          EVD_CTL_CHANGING | EVD_CTL_TAKES(SAMPLE) | EVD_CTL_TAKES(REVIEWER) | EVD_CTL_TAKES(PLAN_VERSION), 0),
+    .summary = "Open studies to a stage's reviewers, or grant them to one.",
+    .details = "From then on the stage offers only studies that were opened or granted.",
+    .example = "evidencectl batch open $STAGE --count 200",
+    .run = open_batch,
+};
+
+static enum evd_ctl_exit list_batches(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"TIME", "at"}, {"KIND", "kind"}, {"BY", "actorId"}, {"REVIEWER", "reviewerId"}};
+    return evd_ctl_list(ctl, EVD_CTL_PATH_POOL_LEDGER, first_id(ctl), columns, sizeof columns / sizeof *columns);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_batch_list = {
+    ON_ID("batch list", "STAGE", 1, EVD_CTL_READING, 0),
+    .summary = "List a stage's batches, grants and released claims.",
+    .run = list_batches,
+};

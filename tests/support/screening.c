@@ -1,0 +1,114 @@
+#include "screening.h"
+
+#include "calls.h"
+#include "extraction.h"
+#include "imports.h"
+
+#define SOME_ID    "'11111111-1111-4111-8111-111111111111'"
+#define VOTE       "'profileVersion':1,'decision':'include'"
+#define DEFINITION "'definition':{'agreement':{'mode':'dual'}}"
+#define ARM        "'question':'arm','path':[{'question':'arm','element':" SOME_ID "}]"
+#define COMPLETE_AND_DECIDE                                                                                            \
+    "{'decide':{" VOTE "},'complete':{'stage':%s,'formVersion':1,'baseVersion':null,'draft':null,"                     \
+    "'answers':[{" ARM ",'value':'A','baseRevision':null}]}}"
+#define DUPLICATE                                                                                                      \
+    "{'stage':%s,'baseVersion':%s,'draft':null,'source':{" ARM "},'name':'B',"                                         \
+    "'instanceId':'22222222-2222-4222-8222-222222222222'}"
+
+char *screening_body(const struct evd_command *command) {
+    if (command == &evd_command_decide) return json_of("{" VOTE "}");
+    if (command == &evd_command_adjudicate) return json_of("{" VOTE ",'inputs':[]}");
+    if (command == &evd_command_complete_and_decide) return json_of(COMPLETE_AND_DECIDE, SOME_ID);
+    if (command == &evd_command_duplicate_unit) return json_of(DUPLICATE, SOME_ID, SOME_ID);
+    if (command == &evd_command_release_claim) return json_of("{'reviewerId':" SOME_ID "}");
+    if (command == &evd_command_skip_study) return strdup("");
+    return command->scope == EVD_WRITES_CLAIMS ? strdup("{}") : NULL;
+}
+
+struct run {
+    struct house *house;
+    void (*budgeted)(const struct evd_command *);
+    struct evd_ids ids;
+    struct reply last;
+    unsigned key;
+};
+
+struct quoted {
+    char text[EVD_UUID_TEXT_BYTES + 3];
+};
+
+static struct quoted quote(evd_uuid id) {
+    struct quoted quoted = {"'"};
+    evd_uuid_format(id, quoted.text + 1);
+    quoted.text[EVD_UUID_TEXT_BYTES + 1] = '\'';
+    return quoted;
+}
+
+/* Takes `body`. budget: the exact number of store calls; 0 for a command of another feature. */
+static const struct reply *step(struct run *run, const struct evd_command *command, unsigned who, unsigned budget,
+                                char *body) {
+    bool counts = budget > 0 && run->budgeted != NULL;
+    reply_done(&run->last);
+    if (counts) calls_watch(run->house);
+    run->last = ask_ok(run->house, command, run->ids, person(who), command_id(run->key++), body);
+    free(body);
+    if (!counts) return &run->last;
+    const char *calls = calls_watched(run->house);
+    unsigned count = 0;
+    for (const char *at = calls; *at != '\0'; at++)
+        count += *at == '\n';
+    ck_assert_msg(count == budget, "%s made %u store calls, not %u:\n%s", command->name, count, budget, calls);
+    run->budgeted(command);
+    return &run->last;
+}
+
+static void set_up(struct run *run) {
+    struct evd_ids *ids = &run->ids;
+    ids->project = imports_id(step(run, &evd_command_create_project, 0, 0, json_of("{'name':'P'}")), "id");
+    for (unsigned who = 1; who <= 2; who++)
+        step(run, &evd_command_set_member, 0, 0,
+             json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(who)).text));
+    step(run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'T'}]}"));
+    step(run, &evd_command_create_profile, 0, 4, json_of("{'name':'P'," DEFINITION "}"));
+    ids->profile = imports_id(&run->last, "id");
+    step(run, &evd_command_edit_profile, 0, 5, json_of("{'baseVersion':1," DEFINITION "}"));
+    step(run, &evd_command_publish_profile, 0, 6, json_of("{'baseVersion':2}"));
+    step(run, &evd_command_list_profiles, 1, 3, NULL);
+    ids->version = imports_id(step(run, &evd_command_get_profile, 1, 3, NULL), "publishedVersionId");
+    step(run, &evd_command_get_profile_version, 1, 2, NULL);
+    step(run, &evd_command_create_form, 0, 0,
+         json_of("{'name':'F','capacity':{'target':1},'questions':[{'id':'arm','label':'Arm','kind':'unit'}]}"));
+    ids->form = imports_id(&run->last, "id");
+    step(run, &evd_command_create_stage, 0, 0,
+         json_of("{'name':'S','formId':%s,'profileId':%s}", quote(ids->form).text, quote(ids->profile).text));
+    ids->stage = imports_id(&run->last, "id");
+    step(run, &evd_command_publish_form, 0, 0, json_of("{'baseVersion':2}"));
+}
+
+struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
+    struct run run = {.house = house, .budgeted = budgeted, .key = 70000};
+    set_up(&run);
+    step(&run, &evd_command_open_batch, 0, 12, json_of("{'planVersion':0,'count':1}"));
+    run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 18, json_of("{}")), "study");
+    step(&run, &evd_command_claim_study, 2, 15, json_of("{}"));
+    step(&run, &evd_command_renew_claim, 2, 8, json_of("{}"));
+    step(&run, &evd_command_list_claims, 0, 4, NULL);
+    step(&run, &evd_command_leave_claim, 1, 12, json_of("{}"));
+    step(&run, &evd_command_skip_study, 1, 12, NULL);
+    step(&run, &evd_command_release_claim, 0, 13, json_of("{'reviewerId':%s}", quote(person(2)).text));
+    step(&run, &evd_command_list_pool_events, 0, 4, NULL);
+    step(&run, &evd_command_decide, 2, 15, json_of("{'profileVersion':1,'decision':'exclude'}"));
+    struct quoted first = quote(imports_id(&run.last, "decisionId")), stage = quote(run.ids.stage);
+    step(&run, &evd_command_complete_and_decide, 1, 30, json_of(COMPLETE_AND_DECIDE, stage.text));
+    struct quoted second = quote(imports_id(&run.last, "decisionId"));
+    struct quoted base =
+        quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));
+    step(&run, &evd_command_duplicate_unit, 1, 26, json_of(DUPLICATE, stage.text, base.text));
+    step(&run, &evd_command_list_work, 1, 6, NULL);
+    step(&run, &evd_command_list_conflicts, 0, 5, NULL);
+    step(&run, &evd_command_adjudicate, 0, 15, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
+    step(&run, &evd_command_get_screening, 0, 4, NULL);
+    step(&run, &evd_command_list_outcomes, 0, 5, NULL);
+    reply_done(&run.last);
+    return run.ids;
+}
