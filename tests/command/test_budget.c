@@ -5,6 +5,7 @@
  */
 #include "../support/calls.h"
 #include "../support/extraction.h"
+#include "../support/screening.h"
 #include "../support/typist.h"
 
 #include "evidenced/records/keys.h"
@@ -22,12 +23,19 @@ static struct reply save_answers(unsigned who, unsigned id, const char *base, un
 static const struct evd_command *pinned[200];
 static size_t pinned_count;
 
+static void mark_pinned(const struct evd_command *command) {
+    ck_assert_uint_lt(pinned_count, sizeof pinned / sizeof *pinned);
+    pinned[pinned_count++] = command;
+}
+
+#define ONE_STAGE  "scan stage 1\nget settingsVersion 1\nget stagePool 1\n"
+#define TWO_STAGES "scan stage 2\nget settingsVersion 2\nget stagePool 2\n"
+
 /* Compares the store calls since calls_watch. */
 static void compare(const struct evd_command *command, const char *expected) {
     const char *calls = calls_watched(&house);
     ck_assert_msg(strcmp(calls, expected) == 0, "%s:\n%s\ninstead of\n%s", command->name, calls, expected);
-    ck_assert_uint_lt(pinned_count, sizeof pinned / sizeof *pinned);
-    pinned[pinned_count++] = command;
+    mark_pinned(command);
 }
 
 /* Asks, and compares the store calls; the reply is the caller's. */
@@ -140,7 +148,7 @@ static void pin_studies(void) {
                              "get membership 1\n"
                              "get commandLedger 1\n"
                              "get studyIdentity 2\n"
-                             "get studyFingerprint 1\n"
+                             "get studyFingerprint 1\n" ONE_STAGE "get form 1\n"
                              "insert commandLedger 1\n"
                              "insert study 2\n"
                              "insert studyIdentity 2\n"
@@ -206,8 +214,7 @@ static void pin_sessions(void) {
                                         "get formSession 1\n"
                                         "get annotationHead 1\n"
                                         "get sessionDraft 1\n"
-                                        "scan formSession 0\n"
-                                        "insert commandLedger 1\n"
+                                        "scan formSession 0\n" ONE_STAGE "insert commandLedger 1\n"
                                         "insert formSession 1\n"
                                         "insert formSessionVersion 1\n"
                                         "insert pinMap 1\n"
@@ -227,8 +234,7 @@ static void pin_sessions(void) {
                        "get pinMap 1\n"
                        "get sessionDraft 1\n"
                        "get annotationRevision 1\n" /* the answers it judges */
-                       "scan formSession 1\n"
-                       "insert commandLedger 1\n"
+                       "scan formSession 1\n" ONE_STAGE "insert commandLedger 1\n"
                        "insert formSessionVersion 1\n"
                        "insert pinMap 1\n"
                        "replace study 1\n"
@@ -245,8 +251,7 @@ static void pin_sessions(void) {
                                             "get formSessionVersion 1\n"
                                             "get pinMap 1\n"
                                             "get sessionDraft 1\n"
-                                            "scan formSession 1\n"
-                                            "insert commandLedger 1\n"
+                                            "scan formSession 1\n" ONE_STAGE "insert commandLedger 1\n"
                                             "insert formSessionVersion 1\n"
                                             "insert pinMap 1\n"
                                             "replace study 1\n"
@@ -303,11 +308,11 @@ static void pin_fix_and_upgrade(void) {
                ADMISSION SESSION_READ "get annotationHead 1\n"
                                       "get sessionDraft 1\n"
                                       "get annotationRevision 1\n"
-                                      "scan formSession 1\n" VERSION_WRITTEN);
+                                      "scan formSession 1\n" TWO_STAGES "get form 1\n" VERSION_WRITTEN);
     extraction_publish_again(&house, g.form);
     struct reply upgraded = pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),
                                    ADMISSION "get formVersion 1\n" SESSION_READ "get sessionDraft 1\n"
-                                             "scan formSession 1\n" VERSION_WRITTEN);
+                                             "scan formSession 1\n" TWO_STAGES "get form 1\n" VERSION_WRITTEN);
     reply_done(&upgraded);
     reply_done(&fixed);
     free(base);
@@ -344,7 +349,7 @@ static void pin_exposures(void) {
                              "get membership 1\nget commandLedger 1\nget form 1\nget study 1\nget formSession 1\n"
                              "get formSessionVersion 1\nget pinMap 1\nget sessionDraft 1\n"
                              "get stage 1\n" /* named by the session only */
-                             "scan formSession 2\n" VERSION_WRITTEN);
+                             "scan formSession 2\n" TWO_STAGES "get form 1\n" VERSION_WRITTEN);
     reply_done(&freed);
     free(base);
     reply_done(&own);
@@ -491,6 +496,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_exposures();
     pin_exports();
     pin_drafts();
+    (void)screening_run_all(&house, mark_pinned);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(is_pinned(table[i]), "the budget of %s is nowhere", table[i]->name);
     house_close(&house);
@@ -512,8 +518,7 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
                                             "get annotationHead 3\n"
                                             "get sessionDraft 1\n"
                                             "get stage 1\n"
-                                            "scan formSession 1\n"
-                                            "insert commandLedger 1\n"
+                                            "scan formSession 1\n" TWO_STAGES "insert commandLedger 1\n"
                                             "insert formSession 1\n"
                                             "insert formSessionVersion 1\n"
                                             "insert pinMap 1\n"

@@ -5,6 +5,7 @@
  */
 #include "../support/behind.h"
 #include "../support/imports.h"
+#include "../support/screening.h"
 #include "../support/scripted_store.h"
 #include "../support/shared.h"
 #include "../support/typist.h"
@@ -260,6 +261,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     extract();
     type();
     import();
+    (void)screening_run_all(&house, NULL);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);
     (void)printf("memory: %zu commands, %lu calls, %lu without memory\n", count, runs, failures);

@@ -3,6 +3,7 @@
  */
 #include "../support/behind.h"
 #include "../support/extraction.h"
+#include "../support/screening.h"
 #include "../support/scripted_store.h"
 
 #include "evidenced/records/keys.h"
@@ -247,6 +248,8 @@ END_TEST
 /* A study held by a bulk update. */
 
 static char *body_of(const struct evd_command *command, const char *base) {
+    char *body = screening_body(command);
+    if (body != NULL) return body;
     if (command == &evd_command_correct_study) return strdup("{\"metadataVersion\":0,\"set\":{\"title\":\"T\"}}");
     struct extraction where = extraction_of_house(&house);
     if (command == &evd_command_release_place) return json_of("{'baseVersion':'%s'}", base);
@@ -328,7 +331,7 @@ START_TEST(every_command_that_writes_a_study_has_its_lane_and_drafts_and_views_h
         bool writes = table[i]->commit != EVD_COMMIT_READ && !beside; /* something of the study's own */
         bool on_study = writes && strstr(table[i]->path, "{study}") != NULL;
         ck_assert_msg((table[i]->lanes != NULL) == on_study, "%s", table[i]->name);
-        if (on_study) ck_assert_int_eq(table[i]->scope, EVD_WRITES_STUDY);
+        if (on_study) ck_assert(table[i]->scope == EVD_WRITES_STUDY || table[i]->scope == EVD_WRITES_CLAIMS);
         if (table[i]->commit == EVD_COMMIT_READ) ck_assert_int_eq(table[i]->scope, EVD_WRITES_NOTHING);
     }
 }

@@ -1,5 +1,6 @@
 // One person's client: how it reaches the service, and what it shares between its parts.
 import type { Patience } from './attempts.js';
+import { Claims } from './claims.js';
 import { Commands } from './commands.js';
 import { Draft, type DraftOptions, type Opened } from './draft/draft.js';
 import { browserChannel, claimTab, type Channel, type Locks, type Tab } from './draft/tabs.js';
@@ -27,6 +28,7 @@ export type ClientOptions = WireOptions & {
 export class Client {
   readonly wire: Wire;
   readonly commands: Commands;
+  readonly claims: Claims;
   readonly reads: Reads;
   readonly studyLocks: StudyLocks;
   readonly operations: Operations;
@@ -44,6 +46,7 @@ export class Client {
     this.#channel = options.channel === undefined ? browserChannel() : options.channel;
     this.wire = new Wire(options);
     this.commands = new Commands(this.wire, within(this.#own, `${options.person} `), options.uuid ?? randomUuid);
+    this.claims = new Claims({ wire: this.wire, commands: this.commands, pageId: async () => (await this.tab).id });
     this.reads = new Reads(this.wire);
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);
     this.operations = new Operations(this.wire, this.commands);
