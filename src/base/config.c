@@ -335,9 +335,16 @@ static void read_line(struct reading *reading, struct evd_text line, unsigned nu
     }
     struct evd_text value = evd_text_trim(tail(line, equals + 1));
     enum evd_config_option option = option_of(name, IN_FILE);
+    bool opens_quote = value.size_bytes > 0 && (value.bytes[0] == '"' || value.bytes[0] == '\'');
+    bool is_quoted = opens_quote && place_of(tail(value, 1), value.bytes[0]) + 2 == value.size_bytes;
+    if (is_quoted) value = (struct evd_text){value.bytes + 1, value.size_bytes - 2};
     if (option == EVD_CONFIG_COUNT) {
         complain_unknown(reading, where, name, IN_FILE);
-    } else if (contains(value, EVD_TEXT(" #")) || contains(value, EVD_TEXT("\t#"))) {
+    } else if (!is_quoted && (opens_quote || evd_text_starts_with(value, EVD_TEXT("“")))) {
+        COMPLAIN(reading, EVD_TEXT_FMT ": expected one pair of straight quotes and nothing after it",
+                 EVD_TEXT_ARG(where));
+        reading->is_wrong[option] = true;
+    } else if (!is_quoted && (contains(value, EVD_TEXT(" #")) || contains(value, EVD_TEXT("\t#")))) {
         COMPLAIN(reading, EVD_TEXT_FMT ": expected the comment on a line of its own", EVD_TEXT_ARG(where));
         reading->is_wrong[option] = true;
     } else if (reading->file_lines[option] != 0) {
@@ -364,8 +371,13 @@ static void read_file(struct reading *reading) {
         return;
     }
     if (evd_text_starts_with(content, EVD_TEXT("\xEF\xBB\xBF"))) content = tail(content, 3); /* some editors' mark */
+    if (evd_text_starts_with(content, EVD_TEXT("\xFF\xFE")) || evd_text_starts_with(content, EVD_TEXT("\xFE\xFF"))) {
+        COMPLAIN(reading, EVD_TEXT_FMT ": expected UTF-8, not UTF-16", EVD_TEXT_ARG(reading->file));
+        return;
+    }
     for (unsigned number = 1; content.size_bytes > 0; number++) {
         size_t end = place_of(content, '\n');
+        if (end == content.size_bytes) end = place_of(content, '\r');
         read_line(reading, (struct evd_text){content.bytes, end}, number);
         content = tail(content, end < content.size_bytes ? end + 1 : end);
     }

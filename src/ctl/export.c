@@ -1,5 +1,5 @@
 /*
- * Exporting answers, as a stream: nothing of it is kept in memory.
+ * Exports, as a stream: nothing of it is kept in memory.
  */
 #include "file.h"
 #include "progress.h"
@@ -28,23 +28,52 @@ static enum evd_ctl_exit stream(struct evd_ctl *ctl, enum evd_ctl_path what, con
     return evd_ctl_output_close(&output, status);
 }
 
-static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
-    bool is_ndjson = evd_ctl_has(ctl, EVD_CTL_OPTION_NDJSON);
-    bool is_safe = evd_ctl_has(ctl, EVD_CTL_OPTION_SPREADSHEET_SAFE);
-    if (is_ndjson && is_safe)
-        return evd_ctl_misuse(ctl, "--spreadsheet-safe is for CSV; no spreadsheet opens --ndjson.");
-    return stream(ctl, is_ndjson ? EVD_CTL_PATH_ANSWERS_NDJSON : EVD_CTL_PATH_ANSWERS_CSV,
-                  is_safe ? "?spreadsheet=safe" : "");
+static enum evd_ctl_exit stream_text(struct evd_ctl *ctl, enum evd_ctl_path what) {
+    bool is_safe = evd_ctl_has(ctl, EVD_CTL_OPTION_SPREADSHEET_SAFE),
+         is_raw = evd_ctl_has(ctl, EVD_CTL_OPTION_SPREADSHEET_RAW);
+    const char *query = is_safe ? "?spreadsheet=safe" : is_raw ? "?spreadsheet=raw" : "";
+    if (is_safe && is_raw) return evd_ctl_misuse(ctl, "Give --spreadsheet-safe or --spreadsheet-raw, not both.");
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_BOM))
+        query = evd_text_print(&ctl->arena, "%s%cbom=true", query, query[0] == '\0' ? '?' : '&').bytes;
+    return stream(ctl, what, query);
 }
 
-#define EXPORTING (EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(OUTPUT))
+static bool wants_format(const struct evd_ctl *ctl, enum evd_ctl_option option, const char *extension) {
+    const char *path = evd_ctl_value(ctl, EVD_CTL_OPTION_OUTPUT), *dot = path == NULL ? NULL : strrchr(path, '.');
+    return evd_ctl_has(ctl, option) || (dot != NULL && strcasecmp(dot, extension) == 0);
+}
+
+static bool has_spreadsheet_option(const struct evd_ctl *ctl) {
+    return evd_ctl_has(ctl, EVD_CTL_OPTION_SPREADSHEET_SAFE) || evd_ctl_has(ctl, EVD_CTL_OPTION_SPREADSHEET_RAW) ||
+           evd_ctl_has(ctl, EVD_CTL_OPTION_XLSX);
+}
+
+/* A workbook needs neither escapes nor a byte order mark, so those options have no effect on it. */
+static enum evd_ctl_exit stream_table(struct evd_ctl *ctl, enum evd_ctl_path csv, enum evd_ctl_path xlsx) {
+    if (!wants_format(ctl, EVD_CTL_OPTION_XLSX, ".xlsx")) return stream_text(ctl, csv);
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_OUTPUT) && isatty(STDOUT_FILENO) == 1)
+        return evd_ctl_misuse(ctl, "A workbook is binary; give --output.");
+    return stream(ctl, xlsx, "");
+}
+
+static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_NDJSON))
+        return stream_table(ctl, EVD_CTL_PATH_ANSWERS_CSV, EVD_CTL_PATH_ANSWERS_XLSX);
+    if (has_spreadsheet_option(ctl) || evd_ctl_has(ctl, EVD_CTL_OPTION_BOM))
+        return evd_ctl_misuse(ctl, "--spreadsheet-*, --bom and --xlsx are for tables; no spreadsheet opens --ndjson.");
+    return stream(ctl, EVD_CTL_PATH_ANSWERS_NDJSON, "");
+}
+
+#define EXPORTING                                                                                                      \
+    (EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(SPREADSHEET_SAFE) |               \
+     EVD_CTL_TAKES(SPREADSHEET_RAW) | EVD_CTL_TAKES(BOM))
 
 const struct evd_ctl_verb evd_ctl_verb_export_answers = {
     .name = "export answers",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(NDJSON) | EVD_CTL_TAKES(SPREADSHEET_SAFE),
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(NDJSON) | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
-    .summary = "Export a form's completed answers as CSV.",
+    .summary = "Export a form's completed answers as CSV, XLSX or NDJSON.",
     .details =
         "One row for each study, reviewer and unit instance, a column for each question and option. An "
         "unchanged project gives the same bytes again. A stream that is cut short fails, and leaves no --output.",
@@ -53,14 +82,44 @@ const struct evd_ctl_verb evd_ctl_verb_export_answers = {
 };
 
 static enum evd_ctl_exit manifest(struct evd_ctl *ctl) {
-    return stream(ctl, EVD_CTL_PATH_MANIFEST, "");
+    return stream_text(ctl, EVD_CTL_PATH_MANIFEST);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_export_manifest = {
     .name = "export manifest",
     .operands = "",
-    .takes = EXPORTING,
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export what an export holds: its counts and the largest stamp among its records, as JSON.",
     .run = manifest,
+};
+
+static enum evd_ctl_exit series(struct evd_ctl *ctl) {
+    return stream_table(ctl, EVD_CTL_PATH_SERIES_CSV, EVD_CTL_PATH_SERIES_XLSX);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_series = {
+    .name = "export series",
+    .operands = "",
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
+    .summary = "Export a form's series as CSV or XLSX, one row for each point.",
+    .run = series,
+};
+
+static enum evd_ctl_exit references(struct evd_ctl *ctl) {
+    if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris"))
+        return stream_table(ctl, EVD_CTL_PATH_REFERENCES_CSV, EVD_CTL_PATH_REFERENCES_XLSX);
+    if (has_spreadsheet_option(ctl)) return evd_ctl_misuse(ctl, "--spreadsheet-* and --xlsx do not apply to RIS.");
+    return stream_text(ctl, EVD_CTL_PATH_REFERENCES_RIS);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_references = {
+    .name = "export references",
+    .operands = "",
+    .takes = EXPORTING | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(RIS),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export a project's studies, with their ids, as CSV, XLSX or RIS.",
+    .example = "evidencectl export references -o studies.ris",
+    .run = references,
 };

@@ -75,6 +75,10 @@ enum evd_ctl_exit evd_ctl_file_read_json(struct evd_ctl *ctl, const char *path, 
     json_error_t error;
     enum evd_ctl_exit status = evd_ctl_file_read(ctl, path, most_bytes, ret_text);
     if (status != EVD_CTL_DONE) return status;
+    if (evd_text_starts_with(*ret_text, EVD_TEXT("\xFF\xFE")) || evd_text_starts_with(*ret_text, EVD_TEXT("\xFE\xFF")))
+        return EVD_CTL_FAIL(ctl, "%s is in UTF-16. Save it as UTF-8.", shown_name(path));
+    if (evd_text_starts_with(*ret_text, EVD_TEXT("\xEF\xBB\xBF")))
+        *ret_text = (struct evd_text){ret_text->bytes + 3, ret_text->size_bytes - 3};
     json_t *json = json_loadb(ret_text->bytes, ret_text->size_bytes, JSON_REJECT_DUPLICATES, &error);
     json_decref(json);
     if (json != NULL) return EVD_CTL_DONE;

@@ -3,7 +3,7 @@
  * run's; so a run that broke in the middle is repeated whole with --key, and goes on where it stopped.
  */
 #include "body.h"
-#include "file.h"
+#include "form_file.h"
 
 #include "evidenced/base/limits.h"
 
@@ -14,8 +14,7 @@
 static enum evd_ctl_exit create_from_file(struct evd_ctl *ctl, struct evd_ctl_answer *ret_answer) {
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CREATE_FORM, NULL, NULL);
     call.content_type = "application/json";
-    enum evd_ctl_exit status =
-        evd_ctl_file_read_json(ctl, ctl->operands[0], EVD_LIMIT_STUDY_BATCH_BODY_BYTES, &call.body);
+    enum evd_ctl_exit status = evd_ctl_form_file_read(ctl, ctl->operands[0], &call.body);
     return status == EVD_CTL_DONE ? evd_ctl_ask(ctl, &call, ret_answer) : status;
 }
 

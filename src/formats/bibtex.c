@@ -33,6 +33,7 @@ static void skip(struct evd_text *rest, const char *also) {
         before = rest->size_bytes;
         *rest = tail(*rest, span(*rest, spaces));
         *rest = tail(*rest, span(*rest, also));
+        (void)consume(rest, NO_BREAK_SPACE);
         if (begins(*rest, "%")) (void)take_line(rest);
     }
 }
@@ -89,8 +90,8 @@ static size_t first_author(struct evd_text names) {
     int depth = 0;
     for (size_t at = 0; at < names.size_bytes; at++) {
         depth += (names.bytes[at] == '{') - (names.bytes[at] == '}');
-        if (depth == 0 && is_among(char_at(names, at - 1), spaces) && begins(tail(names, at), "and") &&
-            is_among(char_at(names, at + 3), spaces))
+        if (depth == 0 && is_among(char_at(names, at - 1), " \t\r\n\xA0") && begins(tail(names, at), "and") &&
+            (is_among(char_at(names, at + 3), spaces) || begins(tail(names, at + 3), NO_BREAK_SPACE)))
             return at;
     }
     return names.size_bytes;
@@ -152,6 +153,8 @@ static bool read_entry(struct evd_references *references, struct bibtex_parser *
         if (consume(&parser->rest, closing)) return true;
         struct evd_text name = until(parser->rest, "=@{}");
         parser->rest = tail(parser->rest, name.size_bytes);
+        for (struct evd_text lines = strip(name); lines.size_bytes > 0;)
+            name = take_line(&lines); /* drop stray text above it */
         if (!consume(&parser->rest, "=") || !read_value(parser)) return false;
         if (is_macro)
             add_macro(references->source, parser, strip(name));

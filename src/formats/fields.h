@@ -28,9 +28,10 @@ enum evd_reference_field {
     EVD_REFERENCE_END_PAGE = EVD_REFERENCE_FIELDS,
     EVD_REFERENCE_GIVEN_NAME, /* of the latest author */
     EVD_REFERENCE_DATABASE,
-    EVD_REFERENCE_PUBMED_NUMBER, /* these three are the PMID if the record comes from that database */
+    EVD_REFERENCE_PUBMED_NUMBER, /* these four are the PMID if the record comes from that database */
     EVD_REFERENCE_SCOPUS_NUMBER,
     EVD_REFERENCE_EMBASE_NUMBER,
+    EVD_REFERENCE_OVID_NUMBER,
     EVD_REFERENCE_NOTE,
     EVD_REFERENCE_SLOTS
 };

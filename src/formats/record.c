@@ -173,28 +173,33 @@ void evd_builder_add_named(struct evd_record_builder *builder, struct evd_text n
 }
 
 /* The same tags hold other numbers, such as a PMCID, in other databases' records. */
-static void derive_pmid(struct evd_record_builder *builder) {
+static enum evd_reference_field pmid_slot(const struct evd_record_builder *builder) {
+    static const char *const medline[] = {"pubmed", "medline", "nlm", /* at EBSCO: */ "cmedm", "mdc", "mnh"};
     struct evd_text database = value_of(builder, EVD_REFERENCE_DATABASE), url = value_of(builder, EVD_REFERENCE_URL);
-    enum evd_reference_field from = EVD_REFERENCE_PUBMED_NUMBER;
-    if (contains(database, "scopus") || contains(url, "scopus"))
-        from = EVD_REFERENCE_SCOPUS_NUMBER;
-    else if (contains(database, "embase") || contains(url, "embase"))
-        from = EVD_REFERENCE_EMBASE_NUMBER;
-    else if (!contains(database, "pubmed") && !contains(database, "medline") && !contains(database, "nlm") &&
-             !contains(database, "cmedm") && !contains(database, "mdc") && !contains(database, "mnh"))
-        return; /* the last three: MEDLINE at EBSCO */
-    else if (!evd_builder_has(builder, from))
-        from = EVD_REFERENCE_EMBASE_NUMBER; /* Embase's MEDLINE records */
-    struct evd_text number = value_of(builder, from);
-    if (number.size_bytes <= LONGEST_PMID)
-        store(builder, EVD_REFERENCE_PMID, builder->slots[from].column, UINT8_MAX, number);
+    if (contains(database, "scopus") || contains(url, "scopus")) return EVD_REFERENCE_SCOPUS_NUMBER;
+    if (contains(database, "embase") || contains(url, "embase")) return EVD_REFERENCE_EMBASE_NUMBER;
+    for (size_t i = 0; i < sizeof medline / sizeof *medline && !contains(database, "pubmed central"); i++) {
+        if (!contains(database, medline[i])) continue;
+        if (evd_builder_has(builder, EVD_REFERENCE_PUBMED_NUMBER)) return EVD_REFERENCE_PUBMED_NUMBER;
+        /* A reference manager replaces Ovid's ID with its own, shorter, record number. */
+        bool is_ovid =
+            contains(database, "ovid") && value_of(builder, EVD_REFERENCE_OVID_NUMBER).size_bytes >= LONGEST_PMID - 1;
+        return is_ovid ? EVD_REFERENCE_OVID_NUMBER
+                       : EVD_REFERENCE_EMBASE_NUMBER; /* Embase also exports MEDLINE records */
+    }
+    return EVD_REFERENCE_PMID;
+}
+
+static void derive_pmid(struct evd_record_builder *builder) {
+    const struct evd_slot *from = &builder->slots[pmid_slot(builder)];
+    if (from->value.size_bytes <= LONGEST_PMID)
+        store(builder, EVD_REFERENCE_PMID, from->column, UINT8_MAX, evd_buffer_text(&from->value));
 }
 
 static void derive_fields(struct evd_record_builder *builder) {
     struct evd_slot *slots = builder->slots;
     struct evd_text first = value_of(builder, EVD_REFERENCE_PAGES), last = value_of(builder, EVD_REFERENCE_END_PAGE);
-    if (first.size_bytes > 0 && last.size_bytes > 0 && !contains(first, "-") && !contains(first, "–") &&
-        !evd_text_equal(first, last)) {
+    if (last.size_bytes > 0 && !contains(first, "-") && !contains(first, "–") && !evd_text_equal(first, last)) {
         append(&slots[EVD_REFERENCE_PAGES], slots[EVD_REFERENCE_END_PAGE].column, "-", last,
                max_bytes(EVD_REFERENCE_PAGES));
         slots[EVD_REFERENCE_END_PAGE].column->read_as = "pages";

@@ -105,6 +105,12 @@ static void add_cells(struct evd_references *references, const struct table_pars
     }
 }
 
+/* A lone phrase in a first column that is not read. */
+static bool is_section_heading(const struct evd_references *references, const struct table_parser *parser) {
+    return parser->has_title && references->table->filled == 1 && references->builder.columns[0].read_as == NULL &&
+           could_be_title(strip(parser->row.cells[0].text));
+}
+
 static bool peek_row(struct evd_references *references, struct table_parser *parser) {
     struct evd_table_refusal refusal; /* the source has it too */
     parser->is_held = parser->is_held || evd_table_next(references->table, &parser->row, &refusal) == EVD_TABLE_ROW;
@@ -132,6 +138,8 @@ static bool next_row(struct evd_references *references, struct evd_reference_row
         *ret_row = skip_to(parser, row->number - 1, NULL);
     } else if (row->skipped != NULL) {
         *ret_row = skip_to(parser, row->number, row->skipped);
+    } else if (is_section_heading(references, parser)) {
+        *ret_row = skip_to(parser, row->number, "The row is a heading or a note.");
     } else {
         parser->reported = row->number;
         add_cells(references, parser);

@@ -90,7 +90,7 @@ bool evd_references_open(struct evd_text content, const struct evd_reference_opt
     struct evd_references *references = EVD_NEW(arena, struct evd_references);
     references->options = *options;
     references->content_bytes = content.size_bytes;
-    references->source = evd_source_open(content, options->encoding, arena);
+    references->source = evd_source_open(content, options->encoding, options->eviction, arena);
     references->builder.options = &references->options;
     references->builder.arena = arena;
     references->builder.rows = rows;

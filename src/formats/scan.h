@@ -8,7 +8,8 @@
 
 #include <string.h>
 
-#define UTF8_BOM "\xEF\xBB\xBF"
+#define NO_BREAK_SPACE "\xC2\xA0"
+#define UTF8_BOM       "\xEF\xBB\xBF"
 
 static inline bool is_digit(char c) {
     return c >= '0' && c <= '9';
@@ -148,7 +149,7 @@ static inline struct evd_text take_line(struct evd_text *rest) {
 
 /** Trim white space, including no-break spaces, zero-width spaces and byte order marks. */
 static inline struct evd_text strip(struct evd_text text) {
-    static const char *const spaces[] = {"\xC2\xA0", "\xE2\x80\x8B", UTF8_BOM};
+    static const char *const spaces[] = {NO_BREAK_SPACE, "\xE2\x80\x8B", UTF8_BOM};
     for (size_t before = 0; before != text.size_bytes;) {
         text = evd_text_trim(text);
         before = text.size_bytes;

@@ -32,12 +32,23 @@ static size_t character_bytes(struct evd_text text) {
     return size < 0 ? 0 : (size_t)size;
 }
 
+static bool is_utf8(struct evd_text text, struct evd_page_eviction eviction) {
+    while (text.size_bytes > 0) {
+        struct evd_text piece = evd_text_cut(text, EVD_TABLE_RECORD_BYTES);
+        if (piece.size_bytes == 0 || !evd_text_is_utf8(piece)) return false;
+        if (eviction.evict != NULL) eviction.evict(eviction.context);
+        text = tail(text, piece.size_bytes);
+    }
+    return true;
+}
+
 /* Western text has isolated accents. Long runs of high bytes, or symbols inside words, mean another code page. */
-static void assume_windows_1252(struct evd_source *source) {
+static void assume_windows_1252(struct evd_source *source, struct evd_page_eviction eviction) {
     struct evd_text text = source->content;
     size_t valid = 0, invalid = 0, unlikely = 0, run = 0, first = 0;
     for (size_t at = 0; at < text.size_bytes; at++) {
         char c = text.bytes[at];
+        if (at % EVD_TABLE_RECORD_BYTES == 0 && eviction.evict != NULL) eviction.evict(eviction.context);
         run = (c & 0x80) == 0 ? 0 : run + 1;
         if (run == 0) continue;
         size_t size = character_bytes(tail(text, at));
@@ -101,7 +112,8 @@ static void open_converter(struct evd_source *source) {
     if (source->is_mixed) source->encoding = "UTF-8 and Windows-1252";
 }
 
-struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_arena *arena) {
+struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
+                                   struct evd_arena *arena) {
     struct evd_source *source = EVD_NEW(arena, struct evd_source);
     *source = (struct evd_source){
         .arena = arena, .content = content, .encoding = "UTF-8", .is_zip = begins(content, "PK\x03\x04")};
@@ -112,9 +124,9 @@ struct evd_source *evd_source_open(struct evd_text content, struct evd_text enco
         open_converter(source);
     } else {
         if (char_at(content, content.size_bytes - 1) == '\x1A') source->content.size_bytes--; /* DOS end of file */
-        if (!evd_text_is_utf8(content)) {
+        if (!is_utf8(content, eviction)) {
             (void)consume(&source->content, UTF8_BOM);
-            assume_windows_1252(source);
+            assume_windows_1252(source, eviction);
             open_converter(source);
         }
     }

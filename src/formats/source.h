@@ -27,7 +27,8 @@ struct evd_source {
 };
 
 /** Detect the encoding, unless one is given. Check `failed` afterwards. */
-struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_arena *arena);
+struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
+                                   struct evd_arena *arena);
 
 /** The unread text: all of it, or more than EVD_TABLE_RECORD_BYTES. Invalidates earlier results. Empty after an error.
  */

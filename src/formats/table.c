@@ -230,7 +230,7 @@ struct evd_table *evd_table_from_source(struct evd_source *source, const struct 
 
 bool evd_table_open(struct evd_text content, const struct evd_table_options *options, struct evd_arena *arena,
                     struct evd_table **ret_table, struct evd_table_refusal *ret_refusal) {
-    struct evd_source *source = evd_source_open(content, options->encoding, arena);
+    struct evd_source *source = evd_source_open(content, options->encoding, options->eviction, arena);
     struct evd_table *table = evd_table_from_source(source, options);
     if (table == NULL)
         *ret_refusal = source->error;
@@ -280,7 +280,7 @@ static const char *skip_reason(struct evd_table *table) {
     if (table->header.is_vertical) return NULL;
     if (repeats_header(table)) return "The row repeats the header.";
     if (is_total(table)) return "The row is a total.";
-    if (table->filled == 1 && ((first.size_bytes > 2 && span(first, "-=_*") == first.size_bytes) ||
+    if (table->filled == 1 && ((first.size_bytes > 2 && span(first, "-=_*`") == first.size_bytes) ||
                                (begins(first, "# ") && table->count < table->header.count)))
         return "The row is a comment or a rule.";
     for (size_t i = 0; i < table->preamble_count && table->count < table->header.count && table->filled <= 2; i++)

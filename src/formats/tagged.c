@@ -53,21 +53,22 @@ static struct tagged_line split_line(enum syntax syntax, struct evd_text line, b
         size++;
     if (size < 2 || size > TAG_BYTES) return untagged;
     struct evd_text tag = head(line, size), rest = tail(line, size);
-    size_t gap = span(rest, " \t");
+    size_t gap = 0;
+    while (consume(&rest, " ") || consume(&rest, NO_BREAK_SPACE) || (syntax != SPACE && consume(&rest, "\t")))
+        gap++;
     bool is_tight = false;
     switch (syntax) {
     case DASH:
     case DASH_MARGIN:
-        rest = tail(rest, gap);
         if (equals(tag, "ER") && equals(rest, "-")) return (struct tagged_line){.tag = tag};
         is_tight = syntax == DASH ? gap < 2 && !equals(tag, "PMID") : size + gap < 4;
-        if (!consume(&rest, "-") || begins(rest, "-") || (gap < 2 && rest.size_bytes > 0 && !begins(rest, " ")))
-            return untagged;
-        if (is_tight && !allows_tight && !equals(tag, "TY")) return untagged;
+        if (!consume(&rest, "-") && !consume(&rest, "–") && !consume(&rest, "—")) return untagged;
+        if (begins(rest, "-") || (is_tight && rest.size_bytes > 0 && !begins(rest, " "))) return untagged;
+        if (is_tight && !allows_tight && !is_listed(tag, "TY|TI|T1|AU|AB|PY|DO|JO|JF|UR|KW|PMID")) return untagged;
         break;
     case PERCENT:
     case SPACE:
-        if ((size > 2 && !equals(tag, "PMID")) || (rest.size_bytes > 0 && !begins(rest, " "))) return untagged;
+        if ((size > 2 && !equals(tag, "PMID")) || (rest.size_bytes > 0 && gap == 0)) return untagged;
         break;
     case COLON:
         if (size > 3 || !consume(&rest, ":")) return untagged;
@@ -113,7 +114,7 @@ static void add_text(struct tagged_parser *parser, struct evd_text text) {
 /* `<12>` and `Record #12 of 80` separate records. */
 static bool is_counter(struct evd_text line) {
     if (consume(&line, "<")) return span_digits(line) > 0 && equals(tail(line, span(line, "0123456789. ")), ">");
-    return begins(line, "Record #");
+    return begins(line, "Record #") || equals(line, "```");
 }
 
 static bool starts_other_format(const struct tagged_parser *parser, struct evd_text line) {
@@ -121,9 +122,11 @@ static bool starts_other_format(const struct tagged_parser *parser, struct evd_t
     return (dialect != NULL && dialect != parser->dialect) || evd_bibtex_detect(line);
 }
 
+static const char title_tags[] = "TI|T1|%T";
+
 struct extent {
-    int64_t first, last; /* lines; 0: no tag yet */
-    bool has_start, has_end;
+    int64_t first, last;              /* lines; 0: no tag yet */
+    bool has_start, has_end, has_gap; /* has_gap: a blank line after the title */
 };
 
 static void add_line(struct evd_references *references, struct extent *extent, struct tagged_line line) {
@@ -133,6 +136,8 @@ static void add_line(struct evd_references *references, struct extent *extent, s
         set_tag(references, parser, extent->has_end ? EVD_TEXT("") : line.tag);
         if (extent->first == 0) extent->first = parser->line;
     } else if (line.value.size_bytes == 0 || is_counter(line.value)) {
+        extent->has_gap |= evd_builder_has(&references->builder, EVD_REFERENCE_TITLE) ||
+                           is_listed(evd_text_from(parser->tag), title_tags);
         if (!extent->has_start || line.value.size_bytes > 0) set_tag(references, parser, EVD_TEXT(""));
         return;
     } else if (parser->tag[0] == '\0') {
@@ -169,6 +174,8 @@ static bool read_lines(struct evd_references *references, struct extent *extent)
                 "Line %lld: Records in another format start here. Import each export as a file of its own.",
                 (long long)place.row);
         }
+        /* A record that lacks its start tag must not vanish into the one above. */
+        if (extent->has_gap && parser->dialect->end[0] == '\0' && is_listed(line.tag, title_tags)) return true;
         parser->line++;
         add_line(references, extent, line);
         evd_source_skip(references->source, text.size_bytes - rest.size_bytes);

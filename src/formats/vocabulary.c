@@ -14,7 +14,7 @@ const struct evd_vocabulary evd_vocabulary_table = {{
         "displayname titles dctitle ti t1 titel titre titulo titolo originaltitle",
     [EVD_REFERENCE_ABSTRACT] =
         "abstract abstractnote abstracttext abstracts articleabstract notesabstract ab n2 briefsummary "
-        "summary zusammenfassung resume resumen resumo dcdescription description",
+        "summary zusammenfassung resume resumen resumo dcdescription",
     [EVD_REFERENCE_AUTHORS] =
         "authors author authornames authorname authorsprimary primaryauthors authorfullnames authorlist "
         "authorstring firstauthors authorshipsauthordisplayname au af a1 contributors creators creator "
@@ -22,7 +22,7 @@ const struct evd_vocabulary evd_vocabulary_table = {{
     [EVD_REFERENCE_YEAR] =
         "year publicationyear publishedyear yearpublished pubyear yearofpublication py yr y1 jahr annee ano "
         "anno jaar ? publicationdate datepublished dateofpublication pubdate publishtime published coverdate "
-        "date issued firstposted dateregistration earlyaccessdate ea",
+        "date issued firstposted originalpaperdate dateregistration earlyaccessdate ea",
     [EVD_REFERENCE_JOURNAL] =
         "journal journalname journaltitle journalbook sourcetitle publicationtitle publicationname "
         "periodicalfull periodical sourcetitleanthologytitle primarylocationsourcedisplayname "
@@ -30,10 +30,10 @@ const struct evd_vocabulary evd_vocabulary_table = {{
         "t2 jo zeitschrift revue revista source abbreviatedsourcetitle journalabbreviation periodicalabbrev "
         "booktitle",
     [EVD_REFERENCE_CUSTOM_ID] = "customid ? utuniquewosid ut eid accessionnumber cochranelibrarynumber centralid",
-    [EVD_REFERENCE_DOI] =
-        "doi itemdoi articledoi digitalobjectidentifier idsdoi prismdoi dois di do doilink doiurl ? url link",
-    [EVD_REFERENCE_PMID] =
-        "pmid pubmedid medlinepmid idspmid pubmedidentifier pm ? pubmed extra url link ut utuniquewosid",
+    [EVD_REFERENCE_DOI] = "doi itemdoi articledoi digitalobjectidentifier idsdoi prismdoi dois di do doilink doiurl "
+                          "originalpaperdoi ? url link",
+    [EVD_REFERENCE_PMID] = "pmid pubmedid medlinepmid idspmid pubmedidentifier originalpaperpubmedid entrezuid pm ? "
+                           "pubmed extra url link ut utuniquewosid",
     [EVD_REFERENCE_OPEN_ALEX_ID] = "openalexid openalex idsopenalex ? id",
     [EVD_REFERENCE_URL] =
         "url urls link links articleurl documenturl studyurl externalurl sourceurls fulltextlink plink ur "
@@ -64,7 +64,7 @@ const struct evd_vocabulary evd_vocabulary_ris = {{
     [EVD_REFERENCE_URL] = "ur lk l2 ? l1",
     [EVD_REFERENCE_PDF_RELATIVE_PATH] = "? l1",
     [EVD_REFERENCE_VOLUME] = "vl vo",
-    [EVD_REFERENCE_ISSUE] = "is cp",
+    [EVD_REFERENCE_ISSUE] = "is",
     [EVD_REFERENCE_PAGES] = "sp",
     [EVD_REFERENCE_KEYWORDS] = "kw",
     [EVD_REFERENCE_END_PAGE] = "ep",
@@ -72,6 +72,7 @@ const struct evd_vocabulary evd_vocabulary_ris = {{
     [EVD_REFERENCE_PUBMED_NUMBER] = "an",
     [EVD_REFERENCE_SCOPUS_NUMBER] = "c2",
     [EVD_REFERENCE_EMBASE_NUMBER] = "c5",
+    [EVD_REFERENCE_OVID_NUMBER] = "id",
     [EVD_REFERENCE_NOTE] = "n1",
 }};
 

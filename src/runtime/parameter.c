@@ -32,5 +32,5 @@ SHARED(delimiter, call->options.delimiter = ",;\t"[given->number], .name = "deli
 SHARED(label, (call->options.labels = given->texts, call->options.label_count = given->count), .name = "label",
        .max = EVD_LIMIT_NAME_BYTES, .max_count = EVD_LIMIT_STUDY_LABELS);
 SHARED(source, call->options.source = given->texts[0], .name = "source", .max = EVD_LIMIT_NAME_BYTES);
-SHARED(spreadsheet, call->options.spreadsheet_safe = given->number == 0, .name = "spreadsheet",
-       .kind = EVD_PARAMETER_CHOICE, .values = (const char *const[]){"safe", NULL});
+SHARED(spreadsheet, call->options.spreadsheet_raw = given->number == 1, .name = "spreadsheet",
+       .kind = EVD_PARAMETER_CHOICE, .values = (const char *const[]){"safe", "raw", NULL});

@@ -64,7 +64,14 @@ static size_t row_of(const struct csv_rows *rows, evd_uuid study) {
 START_TEST(whatever_a_cell_holds_comes_back_as_it_was) {
     begin();
     evd_uuid *studies = complete_hostile();
-    struct streamed csv = review_export(&house, &evd_command_export_answers_csv, PAGE);
+    struct streamed csv = {0};
+    struct asked *asked =
+        asked_new(&house, &evd_command_export_answers_csv,
+                  (struct evd_ids){.project = house.project, .form = house.form}, house.admin, evd_uuid_nil(), NULL);
+    asked_call(asked)->options.spreadsheet_raw = true;
+    while (asked_piece(asked, &csv)) {
+    }
+    asked_drop(asked);
     struct csv_rows rows = csv_rows_of(csv.bytes, csv.size_bytes);
     ck_assert_uint_eq(rows.count, HOSTILE + 1);
     for (size_t i = 0; i < HOSTILE; i++) {
@@ -83,14 +90,7 @@ END_TEST
 START_TEST(a_safe_spreadsheet_holds_no_cell_that_runs) {
     begin();
     evd_uuid *studies = complete_hostile();
-    struct streamed csv = {0};
-    struct asked *asked =
-        asked_new(&house, &evd_command_export_answers_csv,
-                  (struct evd_ids){.project = house.project, .form = house.form}, house.admin, evd_uuid_nil(), NULL);
-    asked_call(asked)->options.spreadsheet_safe = true;
-    while (asked_piece(asked, &csv)) {
-    }
-    asked_drop(asked);
+    struct streamed csv = review_export(&house, &evd_command_export_answers_csv, PAGE);
     struct csv_rows rows = csv_rows_of(csv.bytes, csv.size_bytes);
     for (size_t i = 0; i < rows.count * rows.columns; i++)
         if (rows.cells[i][0] != '\0' && strcmp(rows.cells[i], "-1.50") != 0)

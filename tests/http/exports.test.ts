@@ -61,7 +61,7 @@ test('the same evidence gives the same bytes, and the manifest has their digests
 test('a reconciler may export, a reviewer may not, and a stranger finds nothing', async () => {
   const reconciler = await review.member('reconciler');
   const stranger = await (await Review.create(daemon)).member('reconciler');
-  for (const file of ['answers.csv', 'answers.ndjson', 'series.csv', 'manifest.json']) {
+  for (const file of ['answers.csv', 'answers.ndjson', 'series.csv', 'manifest.json', 'answers.xlsx', 'series.xlsx']) {
     await fetched(reconciler, file);
     await reviewers[0]!.refused('Refused', 'GET', `${files}/${file}`);
     await stranger.refused('NotFound', 'GET', `${files}/${file}`);
@@ -69,7 +69,7 @@ test('a reconciler may export, a reviewer may not, and a stranger finds nothing'
 });
 
 test('a table for a spreadsheet runs no formula', async () => {
-  const plain = parseRecords(await fetched(review.admin, 'answers.csv'));
+  const plain = parseRecords(await fetched(review.admin, 'answers.csv?spreadsheet=raw'));
   const safe = parseRecords(await fetched(review.admin, 'answers.csv?spreadsheet=safe'));
   assert.equal(plain.filter(row => row['remarks'] === '=1+1').length, 25);
   assert.equal(safe.filter(row => row['remarks'] === "'=1+1").length, 25);
@@ -159,11 +159,11 @@ test('only completed sessions are in it, as they are now', async () => {
   assert.deepEqual(await lines(), []);
 });
 
-test('what could be a formula is made safe where it is asked for, numbers stay numbers', async () => {
+test('what could be a formula is made safe by default, numbers stay numbers', async () => {
   const texts = ['=1+1', '+cmd', '-x', '@sum', '-1.5', '\t=1', 'plain', '=HYPERLINK("http://x","y")'];
   const asked: Schemas['QuestionInput'][] = texts.map((_, i) => ({ id: `t${i}`, label: `T${i}`, kind: 'text' }));
   const { get } = await completed(texts.map((text, i) => change(`t${i}`, text)), asked);
-  const [plain] = parseRecords(await get('answers.csv')), [safe] = parseRecords(await get('answers.csv?spreadsheet=safe'));
+  const [plain] = parseRecords(await get('answers.csv?spreadsheet=raw')), [safe] = parseRecords(await get('answers.csv'));
   assert.deepEqual(texts.map((_, i) => plain![`t${i}`]), texts);
   for (const [i, text] of texts.entries()) {
     const cell = safe![`t${i}`]!;

@@ -161,8 +161,8 @@ static void import_derive(struct evd_call *call) {
     evd_buffer_init(&receipt, evd_call_arena(call), 256);
     evd_buffer_print(&receipt, "{\"media\":%d,\"bytes\":%zu,\"sha256\":\"%s\",\"dryRun\":%d,\"skipRefused\":%d",
                      (int)call->media, call->body.size_bytes, digest, options->dry_run, options->skip_refused);
-    evd_buffer_print(&receipt, ",\"delimiter\":%d,\"safe\":%d,\"labels\":[", options->delimiter,
-                     options->spreadsheet_safe);
+    evd_buffer_print(&receipt, ",\"delimiter\":%d,\"raw\":%d,\"labels\":[", options->delimiter,
+                     options->spreadsheet_raw);
     for (size_t i = 0; i < options->label_count; i++) {
         if (i > 0) evd_buffer_add_byte(&receipt, ',');
         evd_json_write_string(options->labels[i], &receipt);

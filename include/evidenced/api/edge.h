@@ -43,6 +43,8 @@ struct evd_edge_options {
     struct evd_figures *figures;
     struct evd_log *log;               /* NULL: none */
     struct evd_operations *operations; /* NULL: nobody can wait for one, and Prefer is ignored */
+    const char *temporary_directory;   /* borrowed, for exports */
+    uint64_t free_bytes_floor;         /* what they leave free on its disk */
     int64_t deadline_ms;               /* of a call, from its last byte on */
     const char *version;               /* of the program */
     const char *profile;               /* of its build */

@@ -35,6 +35,7 @@ struct evd_column_mapping {
 };
 
 struct evd_reference_options {
+    struct evd_page_eviction eviction;
     struct evd_text encoding, sheet;           /* an iconv name, an XLSX sheet name; empty: detect */
     const struct evd_column_mapping *mappings; /* override the known names; the field may be "ignore" */
     size_t mapping_count;

@@ -28,7 +28,14 @@ struct evd_table_refusal {
     struct evd_text candidates; /* AMBIGUOUS_DELIMITER: the possible delimiters, one byte each */
 };
 
+/* Detecting the encoding scans the whole content. `evict`, if set, is called every few MiB to drop mapped pages. */
+struct evd_page_eviction {
+    void (*evict)(void *context);
+    void *context;
+};
+
 struct evd_table_options {
+    struct evd_page_eviction eviction;
     /* Does the caller understand this column name? The header is the first row with such names. */
     bool (*is_known)(const void *context, struct evd_text name);
     const void *context;

@@ -25,13 +25,46 @@ operations:
       The series among the same answers, long: where it stands, the question, and a point's time, average and error. In
       `answers.csv` a series is one cell.
     response: "study/id,reviewer/id,element/path,series/question,series/time,series/average,series/error\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,cohort=1f6e2d4c-3b5a-4798-8a6b-5c4d3e2f1a0b,weight,24,71.5,0.8\r\n"
+  ExportAnswersXlsx:
+    tag: Exports
+    summary: Export answers as a workbook
+    description: |
+      The table of `answers.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+      workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+    response: "(binary)"
+  ExportSeriesXlsx:
+    tag: Exports
+    summary: Export series as a workbook
+    description: |
+      The table of `series.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+      workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+    response: "(binary)"
+  ExportReferencesXlsx:
+    tag: Exports
+    summary: Export references as a workbook
+    description: |
+      The table of `references.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+      workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+    response: "(binary)"
+  ExportReferencesCsv:
+    tag: Exports
+    summary: Export references as a table
+    description: |
+      One row for each study: `studyId` and all bibliographic fields. Importing the file restores those fields.
+    response: "studyId,title,abstract\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,\r\n"
+  ExportReferencesRis:
+    tag: Exports
+    summary: Export references as RIS
+    description: |
+      One record for each study, with its id in `ID`. Importing the file restores all bibliographic fields.
+    response: "TY  - JOUR\r\nID  - 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5\r\nTI  - Aspirin and early recurrence\r\nER  - \r\n"
   ExportManifest:
     tag: Exports
     summary: What an export holds
     description: |
       Counts, the digests of the three files' bytes, and what each column means. It walks the same sessions as the files
       do, so on a large project it takes as long. Its digests are those of the files when nothing was completed or
-      reopened between; of CSV files, without `spreadsheet=safe`.
+      reopened between; of CSV files, with the same `spreadsheet` and `bom`.
     response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, formId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, formName: Extraction, note: "The completed sessions as they stood while this manifest was made.", largestStamp: "117203451199488007", studies: 1, reviewers: 1, sessions: 1, answers: 1, formVersions: [{formVersion: 1, sessions: 1, answers: 1}], files: [{name: answers.csv, contentType: "text/csv; charset=utf-8; header=present", records: 1, bytes: 512, sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}], columns: [{name: blinding, question: blinding, kind: choice, label: Who was blinded?, options: [{id: double, label: Double}]}]}
 
 types:

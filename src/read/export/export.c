@@ -29,13 +29,13 @@ void evd_export_write(struct evd_call *call, const struct evd_export_format *for
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     if (evd_export_take_columns(call, &complete)) {
         call->stream.more = true;
+        call->receipt = EVD_TEXT("");
     } else {
         if (!export->headed && format->head != NULL) format->head(export, &out);
         export->headed = true;
         write_entries(export, call->state, format, &out);
-        call->stream.more = evd_export_goes_on(export, call->state);
+        evd_sheet_send(&export->sheet, call, evd_buffer_text(&out), evd_export_goes_on(export, call->state));
     }
-    call->receipt = evd_buffer_text(&out);
 }
 
 static void csv_derive(struct evd_call *call) {
@@ -50,15 +50,15 @@ static void series_derive(struct evd_call *call) {
     evd_export_write(call, &evd_export_series);
 }
 
-#define EXPORT(export_name, file)                                                                                      \
+#define EXPORT_WITH(export_name, file, ...)                                                                            \
     EVD_VIEW(export_name, "/v1/projects/{project}/forms/{form}/exports/" file, EVD_CAN_EXPORT),                        \
-        .streamed = true, .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED), .read = evd_export_read,                  \
-        .refuse = evd_export_refuse
+        .streamed = true, .outcomes = EVD_OUTCOMES(__VA_ARGS__), .read = evd_export_read, .refuse = evd_export_refuse
+#define EXPORT(export_name, file) EXPORT_WITH(export_name, file, EVD_SIZE_LIMIT_EXCEEDED)
 
 const struct evd_command evd_command_export_answers_csv = {
     EXPORT("ExportAnswersCsv", "answers.csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_QUERY(&evd_parameter_spreadsheet),
+    .query = EVD_EXPORT_CSV_QUERY,
     .derive = csv_derive,
 };
 
@@ -72,12 +72,25 @@ const struct evd_command evd_command_export_answers_ndjson = {
 const struct evd_command evd_command_export_series_csv = {
     EXPORT("ExportSeriesCsv", "series.csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_QUERY(&evd_parameter_spreadsheet),
+    .query = EVD_EXPORT_CSV_QUERY,
     .derive = series_derive,
 };
 
 const struct evd_command evd_command_export_manifest = {
     EXPORT("ExportManifest", "manifest.json"),
+    .query = EVD_EXPORT_CSV_QUERY,
     .answer = &evd_type_export_manifest,
     .derive = evd_export_manifest_derive,
+};
+
+const struct evd_command evd_command_export_answers_xlsx = {
+    EXPORT_WITH("ExportAnswersXlsx", "answers.xlsx", EVD_SIZE_LIMIT_EXCEEDED, EVD_STORE_IS_FULL),
+    .content_type = EVD_EXPORT_XLSX_TYPE,
+    .derive = csv_derive,
+};
+
+const struct evd_command evd_command_export_series_xlsx = {
+    EXPORT_WITH("ExportSeriesXlsx", "series.xlsx", EVD_SIZE_LIMIT_EXCEEDED, EVD_STORE_IS_FULL),
+    .content_type = EVD_EXPORT_XLSX_TYPE,
+    .derive = series_derive,
 };

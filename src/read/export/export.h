@@ -10,9 +10,9 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/sha256.h"
 #include "evidenced/domain/dataset.h"
+#include "read/export/sheet.h"
 #include "read/support.h"
 
-#define EVD_EXPORT_CSV_TYPE    "text/csv; charset=utf-8; header=present"
 #define EVD_EXPORT_NDJSON_TYPE "application/x-ndjson"
 
 /* One session of a page. */
@@ -39,7 +39,7 @@ struct evd_export {
         size_t item; /* the next */
     } open;          /* the version that is half written; nil: none */
     bool headed;     /* the file's head is written */
-    bool spreadsheet_safe;
+    struct evd_export_sheet sheet;
     struct evd_export_summary *summary; /* the manifest's; else NULL */
 };
 

@@ -24,7 +24,7 @@ static struct evd_export *begin(struct evd_call *call, const struct evd_form *fo
     evd_dataset_init(&export->dataset, call->arena);
     export->form_name = evd_text_copy(call->arena, form->name);
     export->published_seq = export->unread_seq = form->published_seq;
-    export->spreadsheet_safe = call->options.spreadsheet_safe;
+    evd_sheet_init(&export->sheet, call);
     call->stream.carried = export;
     return export;
 }
@@ -144,6 +144,8 @@ void evd_export_read(struct evd_call *call) {
         read_first(call);
     else if (export->unread_seq > 0)
         want_version(call, export->unread_seq);
+    else if (export->sheet.is_staged)
+        evd_reader_fetch(call);
     else
         read_sessions(call, export);
 }
@@ -173,9 +175,10 @@ static struct evd_outcome arrange(struct evd_call *call, struct evd_export_entry
 }
 
 struct evd_outcome evd_export_refuse(struct evd_call *call) {
-    const struct evd_export *export = call->stream.carried;
+    struct evd_export *export = call->stream.carried;
     struct evd_export_page *page = call->state;
     if (export == NULL || export->unread_seq > 0) return refuse_columns(call);
+    if (export->sheet.is_staged) return evd_sheet_refuse(&export->sheet, call);
     if (page->corrupt) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     for (size_t i = 0; i < page->count; i++) {
         if (page->entries[i].left_out) continue;

@@ -89,13 +89,13 @@ static const struct {
     const char *query, *shown; /* shown NULL: refused, */
     const char *named;         /* naming this parameter */
 } queries[] = {
-    {"", "\"dryRun\":0,\"skipRefused\":0,\"delimiter\":0,\"safe\":0,\"labels\":[]}", NULL},
+    {"", "\"dryRun\":0,\"skipRefused\":0,\"delimiter\":0,\"raw\":0,\"labels\":[]}", NULL},
     {"?dryRun=true&skipRefused=false", "\"dryRun\":1,\"skipRefused\":0,", NULL},
     {"?skipRefused=true", "\"dryRun\":0,\"skipRefused\":1,", NULL},
     {"?delimiter=comma", "\"delimiter\":44,", NULL},
     {"?delimiter=semicolon", "\"delimiter\":59,", NULL},
     {"?delimiter=tab", "\"delimiter\":9,", NULL},
-    {"?spreadsheet=safe", "\"safe\":1,", NULL},
+    {"?spreadsheet=raw", "\"raw\":1,", NULL},
     {"?label=Keywords&label=In%20scope%3F&label=Keywords", "\"labels\":[\"Keywords\",\"In scope?\",\"Keywords\"]",
      NULL},
     {"?source=Embase%2C%202026", ",\"source\":\"Embase, 2026\"}", NULL},

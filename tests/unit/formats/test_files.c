@@ -34,12 +34,12 @@ START_TEST(the_layouts_of_other_programs_are_read) {
     static const struct {
         const char *name, *reads;
     } files[] = {
-        {"asreview.ris", "1-7 " SLEEP "\n8-11 title=Naps\n"},
+        {"asreview.ris", "1-7 " SLEEP " keywords=sleep; shifts\n8-11 title=Naps\n"},
         {"cochrane.ris",
          "5-16 " SLEEP " abstract=An abstract. authors=Moe, A; Doe, B year=2019 journal=Journal of Rest "
          "customId=CN-00000001 pmid=12345678\n"},
         {"covidence.csv", "2 " SLEEP " abstract=One, two.\nThree. authors=Moe, A.; Doe, B. year=2019 "
-                          "journal=Journal of Rest customId=CN-00000001 doi=10.5555/rest.1\n"
+                          "journal=Journal of Rest customId=CN-00000001 doi=10.5555/rest.1 volume=1 issue=2 pages=3-4\n"
                           "3 title=Naps authors=Roe, C.\n"},
         {"endnote.ris",
          "1-18 " SLEEP " abstract=An abstract with a second paragraph. authors=Moe, A.; Doe, B. year=2019 "
@@ -53,10 +53,10 @@ START_TEST(the_layouts_of_other_programs_are_read) {
          "2 " SLEEP ". authors=Moe A, Doe B. year=2019 journal=J Rest doi=10.5555/rest.1 pmid=12345678\n"},
         {"rayyan.csv",
          "2 " SLEEP " abstract=An abstract. authors=Moe, A. and Doe, B. year=2019 journal=Journal of Rest "
-         "pmid=12345678 url=https://example.org/rest/1\n"},
+         "pmid=12345678 url=https://example.org/rest/1 volume=1 issue=2 pages=3-4\n"},
         {"scopus.csv", "2 " SLEEP " abstract=An abstract. authors=Moe, A.; Doe, B. year=2019 journal=Journal of Rest "
                        "customId=2-s2.0-1 doi=10.5555/rest.1 pmid=12345678 "
-                       "url=https://www.scopus.com/inward/record.uri?eid=2-s2.0-1\n"},
+                       "url=https://www.scopus.com/inward/record.uri?eid=2-s2.0-1 volume=1\n"},
         {"web_of_science.tsv",
          "2 " SLEEP " abstract=\"Shift\" workers; with a semicolon, \"marks\", and commas. authors=Moe, A; Doe, B "
          "year=2019 journal=JOURNAL OF REST customId=WOS:000000000000001 doi=10.5555/rest.1 "
@@ -160,16 +160,18 @@ START_TEST(what_real_files_say_arrives) {
     } files[] = {
         {"references/generic_labels.csv",
          "authors=['Marx, Karl', 'Lindgren, Astrid'] year=2014 url=http://example_url.com "
-         "label:label_included=1\n"},
-        {"references/generic_labels.csv", "year=2006 url=http://example_url.com label:label_included=0\n"},
+         "volume=9 issue=3 pages=e0815 keywords=['Pippi', 'Nordwind', 'Piraten'] label:label_included=1\n"},
+        {"references/generic_labels.csv",
+         "year=2006 url=http://example_url.com volume=6 issue=3 pages=e0815341 keywords=['Pippi Langstrumpf', "
+         "'Nordwind', 'Piraten'] label:label_included=0\n"},
         {"references/ovid_zotero.ris", "authors=Trindade, Ines A; Irons, Chris; Ferreira, Claudia; Portela, Francisco; "
                                        "Pinto-Gouveia, Jose year=2019 journal=Clinical Psychology & Psychotherapy "
-                                       "doi=10.1002/cpp.2398\n"},
+                                       "doi=10.1002/cpp.2398 "},
         {"references/proquest.ris",
          "year=2019 journal=Journal of Traumatic Stress doi=http://dx.doi.org/10.1002/jts.22387 "
-         "url=https://search.proquest.com/docview/2214991469?accountid=14772\n"},
-        {"references/pubmed_zotero.ris",
-         "year=2019 journal=Techniques in coloproctology doi=10.1007/s10151-019-02080-0\n"},
+         "url=https://search.proquest.com/docview/2214991469?accountid=14772 keywords=Acute"},
+        {"references/pubmed_zotero.ris", "year=2019 journal=Techniques in coloproctology "
+                                         "doi=10.1007/s10151-019-02080-0 volume=23 issue=10 pages=947-955 "},
         {"synergy/van_Dis_2020.csv", "\n4 doi=https://doi.org/10.1176/appi.ajp.2007.06122057 "
                                      "openAlexId=https://openalex.org/W2104250389 label:label_included=1\n"},
     };

@@ -75,6 +75,8 @@ START_TEST(each_format_is_detected_from_its_content) {
 END_TEST
 
 START_TEST(tables_are_read_as_people_save_them) {
+    expect_sample("csv", "id,title,end page\nnot yet labeled\n1,A,e5\n```\n",
+                  "2 skipped\n3 title=A pages=e5\n4 skipped\n");
     expect_sample("csv",
                   "\"QUERY\",\"x\"\n---\nTitle,Year,DOI\nA,=\"2019\",\n\"QUERY\",\"y\"\nTitle,Year,DOI\nTotal hip,,\n"
                   "Total,2,\n",
@@ -92,6 +94,9 @@ START_TEST(tables_are_read_as_people_save_them) {
 END_TEST
 
 START_TEST(vendors_ris_is_read_whole) {
+    expect_sample("ris", "TY  - JOUR\nTI\u00A0 – A\nPY - 2019\nDB  - Ovid MEDLINE\nID  - 31000001\nER  -\n",
+                  "1-6 title=A year=2019 pmid=31000001\n");
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nDB  - PubMed Central\nAN  - 12\nER  -\n", "1-5 title=A\n");
     expect_sample("ris",
                   "TY  - JOUR\nTI  - A\nC2  - 12\nDB  - Scopus\nER  -\nNL  - x\n\nTI  - B\nTY  - JOUR\n"
                   "C2  - 13\nER  -\n",
@@ -102,6 +107,7 @@ START_TEST(vendors_ris_is_read_whole) {
 END_TEST
 
 START_TEST(ambiguous_and_damaged_files_are_refused) {
+    expect_sample("pubmed", "PMID- 1\nTI  - A\n\nTI  - B\n", "1-2 title=A pmid=1\n4 refused outsideRecord 0 \n");
     expect_sample("csv", "What,DOI\nTea and iron,10.1/x\n", "refused noTitleColumn 2 1 What\n");
     expect_sample("csv", "Title,Year\nA,2019\nYear,Title\n2020,B\n",
                   "2 title=A year=2019\nrefused secondHeader 3 0 \n");

@@ -1,0 +1,19 @@
+/*
+ * Writes a study as a table row or a RIS record that the reference reader restores field for field.
+ */
+#ifndef EVIDENCED_FORMATS_REFERENCE_WRITE_H
+#define EVIDENCED_FORMATS_REFERENCE_WRITE_H
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/records/dictionary.h"
+
+enum { EVD_REFERENCE_COLUMNS = 16 }; /* studyId, then the fields of study_row */
+
+const char *evd_reference_column_name(size_t column);
+
+/** The study's value in that column; empty if it has none. Borrows from the study or is in the arena. */
+struct evd_text evd_reference_cell(const struct evd_study *study, size_t column, struct evd_arena *arena);
+
+void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out);
+
+#endif

@@ -1,0 +1,85 @@
+#include "evidenced/formats/reference_write.h"
+
+#include "formats/fields.h"
+#include "formats/scan.h"
+
+_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_FIELDS + 1, "every field is exported");
+
+const char *evd_reference_column_name(size_t column) {
+    return column == 0 ? "studyId" : evd_type_study_row.fields[column - 1].key;
+}
+
+struct evd_text evd_reference_cell(const struct evd_study *study, size_t column, struct evd_arena *arena) {
+    struct evd_text text = EVD_TEXT("");
+    if (column == 0) {
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        evd_uuid_format(study->base.id, id);
+        return evd_text_copy(arena, evd_text_from(id));
+    }
+    if (column - 1 == EVD_REFERENCE_YEAR)
+        return study->year == 0 ? text : evd_text_print(arena, "%lld", (long long)study->year);
+    for (size_t i = 0; i < evd_type_study.field_count; i++)
+        if (strcmp(evd_type_study.fields[i].key, evd_reference_column_name(column)) == 0)
+            memcpy(&text, (const char *)study + evd_type_study.fields[i].offset, sizeof text);
+    return text;
+}
+
+/* Line breaks become spaces, so that text cannot start a tag. True if the reader gets the value back unchanged. */
+static bool write_tag(const char *tag, enum evd_reference_field field, struct evd_text value, struct evd_buffer *out) {
+    evd_buffer_print(out, "%s  -", tag);
+    for (struct evd_text rest = value; rest.size_bytes > 0;) {
+        evd_buffer_add_byte(out, ' ');
+        evd_buffer_add_text(out, take_line(&rest));
+    }
+    evd_buffer_add_text(out, EVD_TEXT("\r\n"));
+    return value.size_bytes > 0 &&
+           evd_text_equal(value, evd_reference_clean(field, strip(until(value, "\r\n")), false));
+}
+
+static bool write_field(const char *tag, enum evd_reference_field field, struct evd_text value,
+                        struct evd_buffer *out) {
+    bool is_exact = true;
+    if (field == EVD_REFERENCE_PMID) {
+        (void)write_tag(tag, field, evd_text_print(out->arena, "PMID:" EVD_TEXT_FMT, EVD_TEXT_ARG(value)), out);
+        return true;
+    }
+    struct evd_text first = head(value, span_digits(value)), last = tail(value, first.size_bytes);
+    if (field == EVD_REFERENCE_PAGES && first.size_bytes > 0 && consume(&last, "-")) {
+        (void)write_tag(tag, field, first, out);
+        return write_tag("EP", field, last, out) && !evd_text_equal(first, last);
+    }
+    while (value.size_bytes > 0) {
+        bool is_list = field == EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_KEYWORDS;
+        struct evd_text item = is_list ? head(value, find(value, "; ")) : value;
+        is_exact &= write_tag(tag, field, item, out);
+        value = tail(value, item.size_bytes + strlen("; "));
+    }
+    return is_exact;
+}
+
+static void write_exact_note(const char *key, struct evd_text value, struct evd_buffer *out) {
+    evd_buffer_print(out, "N1  - " EVD_EXACT_NOTE "%s: ", key);
+    for (size_t i = 0; i < value.size_bytes; i++) {
+        uint8_t byte = (uint8_t)value.bytes[i];
+        if (byte < ' ' || byte == '%')
+            evd_buffer_print(out, "%%%02X", byte);
+        else
+            evd_buffer_add_byte(out, byte);
+    }
+    evd_buffer_add_text(out, EVD_TEXT("\r\n"));
+}
+
+void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out) {
+    static const char *const tags[EVD_REFERENCE_FIELDS] = {
+        [EVD_REFERENCE_TITLE] = "TI", [EVD_REFERENCE_ABSTRACT] = "AB", [EVD_REFERENCE_AUTHORS] = "AU",
+        [EVD_REFERENCE_YEAR] = "PY",  [EVD_REFERENCE_JOURNAL] = "T2",  [EVD_REFERENCE_DOI] = "DO",
+        [EVD_REFERENCE_PMID] = "AN",  [EVD_REFERENCE_URL] = "UR",      [EVD_REFERENCE_VOLUME] = "VL",
+        [EVD_REFERENCE_ISSUE] = "IS", [EVD_REFERENCE_PAGES] = "SP",    [EVD_REFERENCE_KEYWORDS] = "KW"};
+    evd_buffer_print(out, "TY  - JOUR\r\nID  - %s\r\n", evd_reference_cell(study, 0, out->arena).bytes);
+    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
+        struct evd_text value = strip(evd_reference_cell(study, field + 1, out->arena));
+        if (value.size_bytes > 0 && (tags[field] == NULL || !write_field(tags[field], field, value, out)))
+            write_exact_note(evd_reference_column_name(field + 1), value, out);
+    }
+    evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
+}
