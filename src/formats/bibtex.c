@@ -77,6 +77,7 @@ static bool read_value(struct bibtex_parser *parser) {
         } else {
             part = until(parser->rest, ",#})\r\n");
             parser->rest = tail(parser->rest, part.size_bytes);
+            if (contains(part, "{")) return false;
             part = expand(parser, strip(part));
         }
         if (parser->raw.size_bytes < VALUE_BYTES) evd_buffer_add_text(&parser->raw, evd_text_cut(part, VALUE_BYTES));
@@ -137,6 +138,13 @@ static void add_macro(struct evd_source *source, struct bibtex_parser *parser, s
             evd_text_copy(source->arena, name), evd_text_copy(source->arena, evd_buffer_text(&parser->raw))};
 }
 
+/* A field after the closing brace shows that a surplus brace ended the entry early. */
+static bool starts_with_field(struct evd_text text) {
+    skip(&text, ",");
+    text = tail(text, span_letters(text));
+    return char_at(text, span(text, " \t")) == '=' && !begins(text, "==");
+}
+
 /* From the opening brace to the closing one. False if the entry is malformed. */
 static bool read_entry(struct evd_references *references, struct bibtex_parser *parser, bool is_macro) {
     const char *closing = begins(parser->rest, "(") ? ")" : "}";
@@ -150,7 +158,7 @@ static bool read_entry(struct evd_references *references, struct bibtex_parser *
     parser->rest = tail(parser->rest, key.size_bytes);
     for (;;) {
         skip(&parser->rest, ",");
-        if (consume(&parser->rest, closing)) return true;
+        if (consume(&parser->rest, closing)) return !starts_with_field(parser->rest);
         struct evd_text name = until(parser->rest, "=@{}");
         parser->rest = tail(parser->rest, name.size_bytes);
         for (struct evd_text lines = strip(name); lines.size_bytes > 0;)

@@ -67,8 +67,8 @@ static bool add_plain(struct row_parser *parser) {
 static bool add_quoted(struct row_parser *parser, struct evd_text body, size_t end) {
     struct evd_text text = unquote(parser, head(body, end));
     /* ="007" may itself be quoted. */
-    if (begins(text, "=\"") && (is_digit(char_at(text, 2)) || is_letter(char_at(text, 2))) &&
-        closing_quote(tail(text, 2)) + 3 == text.size_bytes && !parser->table->header.is_export)
+    if (begins(text, "=\"") && text.size_bytes > 3 &&
+        equals(tail(text, 2 + find_any(tail(text, 2), "\",;\t\r\n")), "\"") && !parser->table->header.is_export)
         text = head(tail(text, 2), text.size_bytes - 3);
     parser->rest = tail(body, end + 1 + span(tail(body, end + 1), " "));
     return evd_table_add_cell(parser->table, (struct evd_table_cell){.text = text});

@@ -50,10 +50,10 @@ static void series_derive(struct evd_call *call) {
     evd_export_write(call, &evd_export_series);
 }
 
-#define EXPORT_WITH(export_name, file, ...)                                                                            \
+#define EXPORT(export_name, file)                                                                                      \
     EVD_VIEW(export_name, "/v1/projects/{project}/forms/{form}/exports/" file, EVD_CAN_EXPORT),                        \
-        .streamed = true, .outcomes = EVD_OUTCOMES(__VA_ARGS__), .read = evd_export_read, .refuse = evd_export_refuse
-#define EXPORT(export_name, file) EXPORT_WITH(export_name, file, EVD_SIZE_LIMIT_EXCEEDED)
+        .streamed = true, .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED), .read = evd_export_read,                  \
+        .refuse = evd_export_refuse
 
 const struct evd_command evd_command_export_answers_csv = {
     EXPORT("ExportAnswersCsv", "answers.csv"),
@@ -84,13 +84,13 @@ const struct evd_command evd_command_export_manifest = {
 };
 
 const struct evd_command evd_command_export_answers_xlsx = {
-    EXPORT_WITH("ExportAnswersXlsx", "answers.xlsx", EVD_SIZE_LIMIT_EXCEEDED, EVD_STORE_IS_FULL),
+    EXPORT("ExportAnswersXlsx", "answers.xlsx"),
     .content_type = EVD_EXPORT_XLSX_TYPE,
     .derive = csv_derive,
 };
 
 const struct evd_command evd_command_export_series_xlsx = {
-    EXPORT_WITH("ExportSeriesXlsx", "series.xlsx", EVD_SIZE_LIMIT_EXCEEDED, EVD_STORE_IS_FULL),
+    EXPORT("ExportSeriesXlsx", "series.xlsx"),
     .content_type = EVD_EXPORT_XLSX_TYPE,
     .derive = series_derive,
 };

@@ -90,7 +90,7 @@ const struct evd_command evd_command_export_references_csv = {
 const struct evd_command evd_command_export_references_xlsx = {
     REFERENCES("ExportReferencesXlsx", "xlsx"),
     .content_type = EVD_EXPORT_XLSX_TYPE,
-    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_STORE_IS_FULL),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
     .derive = table_derive,
 };
 

@@ -106,7 +106,7 @@ static bool has_disk_space(const struct evd_export_sheet *sheet, const struct ev
 }
 
 static const struct evd_outcome no_space = {
-    .code = EVD_STORE_IS_FULL,
+    .code = EVD_STORE_IS_UNAVAILABLE,
     .detail = EVD_TEXT_INIT("There is no disk space to build the workbook. Export CSV instead.")};
 
 static struct evd_outcome stage_rows(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows) {

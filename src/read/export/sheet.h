@@ -47,7 +47,8 @@ void evd_sheet_end_row(struct evd_sheet_writer *writer);
 /** For derive: send or stage what was written in this run. Once staged, sends the workbook's next piece instead. */
 void evd_sheet_send(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows, bool has_more);
 
-/** For refuse, once staged: builds the workbook and reads its next piece. SizeLimitExceeded or StoreFull if it cannot.
+/** For refuse, once staged: builds the workbook and reads its next piece. SizeLimitExceeded or StoreUnavailable if it
+ * cannot.
  */
 struct evd_outcome evd_sheet_refuse(struct evd_export_sheet *sheet, struct evd_call *call);
 

@@ -107,6 +107,7 @@ START_TEST(vendors_ris_is_read_whole) {
 END_TEST
 
 START_TEST(ambiguous_and_damaged_files_are_refused) {
+    expect_sample("bibtex", "@book{a,title={A}}, year=2019}", "1 refused malformedEntry 0 \n");
     expect_sample("pubmed", "PMID- 1\nTI  - A\n\nTI  - B\n", "1-2 title=A pmid=1\n4 refused outsideRecord 0 \n");
     expect_sample("csv", "What,DOI\nTea and iron,10.1/x\n", "refused noTitleColumn 2 1 What\n");
     expect_sample("csv", "Title,Year\nA,2019\nYear,Title\n2020,B\n",

@@ -94,7 +94,8 @@ static size_t expect_rows(struct evd_text content, const struct grid *grid, size
         ck_assert_int_eq(row.result, EVD_REFERENCE_READ);
         ck_assert_int_eq(row.number, (int64_t)count + 2);
         for (size_t column = 0; column < grid->columns; column++)
-            ck_assert(evd_text_equal(cell_of(&row.study, column), strip(grid->cells[first + count][column])));
+            ck_assert_msg(evd_text_equal(cell_of(&row.study, column), strip(grid->cells[first + count][column])),
+                          "misread: " EVD_TEXT_FMT, EVD_TEXT_ARG(grid->cells[first + count][column]));
         count++;
     }
     evd_arena_done(&reader);
