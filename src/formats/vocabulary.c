@@ -6,6 +6,7 @@
 
 #include <utf8proc.h>
 
+// NOLINTBEGIN(bugprone-suspicious-missing-comma): long lists are wrapped
 /* Column names of databases, reference managers and screening tools. */
 const struct evd_vocabulary evd_vocabulary_table = {{
     [EVD_REFERENCE_TITLE] =
@@ -50,6 +51,7 @@ const struct evd_vocabulary evd_vocabulary_table = {{
     [EVD_REFERENCE_DATABASE] = "db database nameofdatabase databaseprovider shortdbname",
     [EVD_REFERENCE_PUBMED_NUMBER] = "ui accessionnumber an",
 }};
+// NOLINTEND(bugprone-suspicious-missing-comma)
 
 const struct evd_vocabulary evd_vocabulary_ris = {{
     [EVD_REFERENCE_TITLE] = "ti t1 ct bt tt st",
