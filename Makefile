@@ -58,6 +58,9 @@ ifeq ($(filter $(PROFILE),release test asan tsan coverage fuzz),)
 $(error PROFILE is one of: release test asan tsan coverage fuzz)
 endif
 
+# libxlsxwriter's header mentions strncpy, so it must come before banned.h.
+%/export/sheet.o %/export/sheet.ok: private CPPFLAGS := -include xlsxwriter.h $(CPPFLAGS)
+
 ALL_CFLAGS = $(CFLAGS_BASE) $(CFLAGS_$(PROFILE)) $(LIBRARY_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(LDFLAGS_BASE) $(LDFLAGS_$(PROFILE)) $(LDFLAGS)
 # The daemon does without the client's library; evidencectl loads no more than it uses.

@@ -341,7 +341,7 @@ function parameters(command) {
 // What is answered in lines is described by a line; a table by an example alone.
 function content(command) {
   const [type] = (command.contentType ?? 'application/json').split(';');
-  const schema = command.answer === null ? { type: 'string' } : structure(command.answer, false);
+  const schema = command.answer === null ? { type: 'string', ...(type.endsWith('.sheet') && { format: 'binary' }) } : structure(command.answer, false);
   return { [type]: { schema, example: words('operations', command.name, 'response') } };
 }
 

@@ -126,7 +126,8 @@ queries:
   delimiter: What separates the cells of a `text/csv` file. Needed only when its first row leaves several possible.
   label: The name of a column to keep beside each study, as it stands there. May be given several times.
   source: "Where the file comes from, as `Embase, 2026-03-01`. The operation keeps it beside its counts: how many records each database gave, and how many of them were there already."
-  spreadsheet: "`safe`: a cell that a spreadsheet would take for a formula is marked as text, with an apostrophe in front. The file then no longer holds the answers as they were typed."
+  spreadsheet: "`safe`, the default, puts an apostrophe before text that a spreadsheet would run as a formula. `raw` writes all text unchanged."
+  bom: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
   result: "Only rows of this result. Left out: those that did not go as the file said: refused, matched, stayed, empty."
 
 # What a member means wherever it occurs; a type's own `members` come first.

@@ -187,6 +187,7 @@ void evd_edge_submit(struct evd_edge_request *request) {
     call->arena = &request->exchange->arena;
     evd_arena_init(&call->attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     call->body = request->exchange->body;
+    call->temporary = (struct evd_temporary_space){edge->options.temporary_directory, edge->options.free_bytes_floor};
     call->body_is_mapped = request->exchange->body_is_mapped;
     call->deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + edge->options.deadline_ms;
     call->done = on_done;

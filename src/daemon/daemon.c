@@ -113,6 +113,8 @@ static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
                                        .keyring = daemon->keyring,
                                        .log = daemon->log,
                                        .operations = daemon->operations,
+                                       .temporary_directory = text_of(daemon, EVD_CONFIG_DATA),
+                                       .free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB,
                                        .deadline_ms = (int64_t)number_of(daemon, EVD_CONFIG_DEADLINE_MS),
                                        .version = EVD_VERSION,
                                        .profile = PROFILE,

@@ -33,6 +33,7 @@ static void skip(struct evd_text *rest, const char *also) {
         before = rest->size_bytes;
         *rest = tail(*rest, span(*rest, spaces));
         *rest = tail(*rest, span(*rest, also));
+        (void)consume(rest, NO_BREAK_SPACE);
         if (begins(*rest, "%")) (void)take_line(rest);
     }
 }
@@ -76,6 +77,7 @@ static bool read_value(struct bibtex_parser *parser) {
         } else {
             part = until(parser->rest, ",#})\r\n");
             parser->rest = tail(parser->rest, part.size_bytes);
+            if (contains(part, "{")) return false;
             part = expand(parser, strip(part));
         }
         if (parser->raw.size_bytes < VALUE_BYTES) evd_buffer_add_text(&parser->raw, evd_text_cut(part, VALUE_BYTES));
@@ -89,8 +91,8 @@ static size_t first_author(struct evd_text names) {
     int depth = 0;
     for (size_t at = 0; at < names.size_bytes; at++) {
         depth += (names.bytes[at] == '{') - (names.bytes[at] == '}');
-        if (depth == 0 && is_among(char_at(names, at - 1), spaces) && begins(tail(names, at), "and") &&
-            is_among(char_at(names, at + 3), spaces))
+        if (depth == 0 && is_among(char_at(names, at - 1), " \t\r\n\xA0") && begins(tail(names, at), "and") &&
+            (is_among(char_at(names, at + 3), spaces) || begins(tail(names, at + 3), NO_BREAK_SPACE)))
             return at;
     }
     return names.size_bytes;
@@ -136,6 +138,13 @@ static void add_macro(struct evd_source *source, struct bibtex_parser *parser, s
             evd_text_copy(source->arena, name), evd_text_copy(source->arena, evd_buffer_text(&parser->raw))};
 }
 
+/* A field after the closing brace shows that a surplus brace ended the entry early. */
+static bool starts_with_field(struct evd_text text) {
+    skip(&text, ",");
+    text = tail(text, span_letters(text));
+    return char_at(text, span(text, " \t")) == '=' && !begins(text, "==");
+}
+
 /* From the opening brace to the closing one. False if the entry is malformed. */
 static bool read_entry(struct evd_references *references, struct bibtex_parser *parser, bool is_macro) {
     const char *closing = begins(parser->rest, "(") ? ")" : "}";
@@ -149,9 +158,11 @@ static bool read_entry(struct evd_references *references, struct bibtex_parser *
     parser->rest = tail(parser->rest, key.size_bytes);
     for (;;) {
         skip(&parser->rest, ",");
-        if (consume(&parser->rest, closing)) return true;
+        if (consume(&parser->rest, closing)) return !starts_with_field(parser->rest);
         struct evd_text name = until(parser->rest, "=@{}");
         parser->rest = tail(parser->rest, name.size_bytes);
+        for (struct evd_text lines = strip(name); lines.size_bytes > 0;)
+            name = take_line(&lines); /* drop stray text above it */
         if (!consume(&parser->rest, "=") || !read_value(parser)) return false;
         if (is_macro)
             add_macro(references->source, parser, strip(name));

@@ -41,7 +41,7 @@ struct evd_page {
 struct evd_options {
     bool dry_run, skip_refused;
     char delimiter; /* 0: not given; else ',', ';' or '\t' */
-    bool spreadsheet_safe;
+    bool spreadsheet_raw;
     const struct evd_text *labels;
     size_t label_count;
     struct evd_text source; /* bytes NULL: not given */
@@ -77,6 +77,12 @@ struct evd_parts {
 /* Of the operation that a view shows: while it is under way the answer says when to ask again. */
 enum evd_progress { EVD_PROGRESS_NONE, EVD_PROGRESS_UNDER_WAY, EVD_PROGRESS_SETTLED };
 
+/* Where a call may create temporary files, and how much disk space it must leave free. */
+struct evd_temporary_space {
+    const char *directory; /* borrowed; NULL: the system's */
+    uint64_t free_bytes_floor;
+};
+
 struct evd_call {
     /* What is asked: set before it is submitted. */
     const struct evd_command *command;
@@ -95,6 +101,7 @@ struct evd_call {
     const struct evd_argument *arguments; /* one per entry of command->query; NULL: none given */
     struct evd_conditions conditions;
     struct evd_call_locking locking;
+    struct evd_temporary_space temporary;
     int64_t deadline_ms; /* monotonic */
     void (*done)(struct evd_call *call);
     void *owner;
