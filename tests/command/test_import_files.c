@@ -118,7 +118,7 @@ START_TEST(all_files_of_the_test_data_import_or_are_refused_with_the_reason_a_li
         {"references/baseline_empty_values.ris", 1, 1, 2}, {"references/baseline_reference_types.ris", 0, 0, 61},
         {"references/duplicate_records.csv", 9, 1, 4},     {"references/generic.csv", 2, 0, 0},
         {"references/generic_labels.csv", 2, 4, 0},        {"references/generic_semicolon.csv", 2, 0, 0},
-        {"references/generic_tab.tsv", 2, 0, 0},           {"references/missing_values.csv", 2, 0, 2},
+        {"references/generic_tab.tsv", 2, 0, 0},           {"references/missing_values.csv", 1, 1, 2},
         {"references/ovid_zotero.ris", 6, 0, 0},           {"references/proquest.ris", 6, 0, 0},
         {"references/pubmed_zotero.ris", 6, 0, 0},         {"references/record_id.csv", 10, 0, 0},
         {"synergy/Jeyaraman_2020.csv", 1175, 1, 18},       {"synergy/van_de_Schoot_2018.csv", 4544, 342, 1339}};
