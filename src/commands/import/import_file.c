@@ -26,6 +26,10 @@ static struct evd_text text_argument(const struct evd_call *call, const struct e
     return argument.count == 0 ? (struct evd_text){0} : argument.texts[0];
 }
 
+static void evict_body(void *call) {
+    evd_call_evict_body(call);
+}
+
 struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import_file *file) {
     struct evd_argument map = evd_call_argument(call, &evd_parameter_map);
     struct evd_column_mapping *mappings = EVD_NEW_ARRAY(call->arena, struct evd_column_mapping, map.count);
@@ -41,6 +45,7 @@ struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import
     }
     file->options = (struct evd_reference_options){.encoding = text_argument(call, &evd_parameter_encoding),
                                                    .sheet = text_argument(call, &evd_parameter_sheet),
+                                                   .eviction = {evict_body, call},
                                                    .mappings = mappings,
                                                    .mapping_count = map.count,
                                                    .delimiter = call->options.delimiter,
