@@ -335,6 +335,8 @@ static void read_line(struct reading *reading, struct evd_text line, unsigned nu
     }
     struct evd_text value = evd_text_trim(tail(line, equals + 1));
     enum evd_config_option option = option_of(name, IN_FILE);
+    while (evd_text_starts_with(value, EVD_TEXT("\xC2\xA0"))) /* a no-break space, pasted from a web page */
+        value = evd_text_trim(tail(value, 2));
     bool opens_quote = value.size_bytes > 0 && (value.bytes[0] == '"' || value.bytes[0] == '\'');
     bool is_quoted = opens_quote && place_of(tail(value, 1), value.bytes[0]) + 2 == value.size_bytes;
     if (is_quoted) value = (struct evd_text){value.bytes + 1, value.size_bytes - 2};

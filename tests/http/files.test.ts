@@ -91,6 +91,6 @@ test('a form file may have a byte order mark and numeric bounds, or come from fo
 
 test('quotes around a config value are not part of it', () => {
   const print = (text: string) => run('evidenced', '--config', write('config', text), '--check-config');
-  for (const value of ['"my data"', "'my data'"]) assert.match(print(`\ufeffdata = ${value}\r\n`), /^data = my data$/m);
+  for (const value of ['"my data"', "'my data'", '\u00a0"my data"']) assert.match(print(`\ufeffdata = ${value}\r\n`), /^data = my data$/m);
   for (const value of ['"my data', '"my" data', '“my data”']) assert.throws(() => print(`data = ${value}`), /config:1: .*quotes/);
 });
