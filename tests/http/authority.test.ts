@@ -84,6 +84,7 @@ const rights: [Role[], string[]][] = [
     'save', 'complete', 'withdraw', 'fix', 'upgrade', 'recordExposures', 'getDraft', 'putDraft', 'patchDraft', 'discardDraft', 'renewDraftLease', 'takeOverDraft',
     'listDraftCopies', 'getDraftCopy', 'adoptDraftCopy', 'discardDraftCopy',
   ]],
+  [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],
   [['admin'], [
     'setMember', 'createForm', 'publishForm', 'createStage', 'addStudies', 'correctStudy', 'createImport', 'undoImport', 'listOperations', 'getOperation', 'listOperationRows',
