@@ -30,7 +30,7 @@ $(MONGODB_FAILURE_TESTS): %: %.o $(MONGODB_FAILURE_OBJS) $(SUPPORT_OBJS) $(LIB)
 
 -include $(MONGODB).d $(MONGODB_FAILURE_TESTS:=.d) $(MONGODB_FAILURE_OBJS:.o=.d)
 
-RUN_NODE_ON_MONGODB = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) tests/http/run -t $(BUILD)/totals/$@-client@$(PROFILE)
+RUN_NODE_ON_MONGODB = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)-client
 
 ## make check-mongodb-store     store conformance and failure tests on MongoDB (PROFILE=test)
 check-mongodb-store: $(MONGODB_FAILURE_TESTS) $(MONGODB_STORE_TESTS) $(PROGRAMS) $(MONGODB)

@@ -16,7 +16,7 @@ int server_run_tests(const char *suite, const TTest *const *tests, size_t count)
 #define MONGODB_TEST_MAIN(suite, ...)                                                                                  \
     int main(void) {                                                                                                   \
         const TTest *const tests[] = {__VA_ARGS__};                                                                    \
-        return server_run_tests(suite, tests, sizeof tests / sizeof *tests);                                           \
+        return server_run_tests(suite, tests, sizeof tests / sizeof(const TTest *));                                   \
     }
 
 /** Start another mongod for this test only. The other functions and MONGODB_URI refer to it from now on. */
