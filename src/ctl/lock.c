@@ -124,6 +124,10 @@ static void on_signal(int number) {
     errno = saved;
 }
 
+static void catch_signal(int number) {
+    (void)sigaction(number, &(struct sigaction){.sa_handler = on_signal, .sa_flags = SA_RESTART}, NULL);
+}
+
 /* Returns the time until the next renewal. */
 static int64_t start_lease(const struct evd_ctl_answer *response, int64_t from_ms) {
     int64_t left_ms = from_ms + json_integer_value(json_object_get(response->json, "leaseMs")) - now_ms();
@@ -163,8 +167,8 @@ static int supervise(struct evd_ctl *ctl, const struct evd_ctl_call *renewal, in
     (void)sigemptyset(&exited);
     (void)sigaddset(&exited, SIGCHLD);
     (void)sigprocmask(SIG_BLOCK, &exited, NULL);
-    (void)signal(SIGINT, on_signal);
-    (void)signal(SIGTERM, on_signal);
+    catch_signal(SIGINT);
+    catch_signal(SIGTERM);
     while (waitpid(child, &status, WNOHANG) == 0) {
         struct timespec timeout = {pause_ms / 1000, pause_ms % 1000 * 1000000};
         if (sigtimedwait(&exited, NULL, &timeout) < 0) pause_ms = lock_lost ? RETRY_MS : renew_once(ctl, renewal);
@@ -185,7 +189,7 @@ static enum evd_ctl_exit run(struct evd_ctl *ctl) {
     call.body = evd_text_print(&ctl->arena, "{\"token\":\"%s\"}", token);
     call.silence_s = KILL_AFTER_SECONDS;
     (void)signal(SIGCHLD, SIG_DFL); /* if it was ignored, the exit status would be lost */
-    (void)signal(SIGALRM, on_signal);
+    catch_signal(SIGALRM);
     int64_t pause_ms = start_lease(&response, now_ms());
     child = fork();
     if (child == 0) exec_command(ctl, token);

@@ -20,7 +20,9 @@ static bool is_usable(const struct evd_coordinator *node, const struct evd_lock_
 bool evd_delegate_may_admit(const struct evd_coordinator *node, const struct evd_lock_entry *entry,
                             const struct evd_lock_request *request) {
     const struct evd_delegation *delegation = &entry->delegation;
-    if (delegation->recalled_id != 0 && request->id > delegation->recalled_id) return false;
+    bool in_turn =
+        entry->key.kind == EVD_LOCK_LANE && request->submitted_ms < delegation->recalled_ms + EVD_LOCK_LANE_TURN_MS;
+    if (!in_turn && delegation->recalled_id != 0 && request->id > delegation->recalled_id) return false;
     return delegation->held && is_usable(node, entry, delegation->expires_ms);
 }
 
@@ -96,6 +98,7 @@ void evd_delegate_on_recall(struct evd_coordinator *node, struct evd_lock_entry 
         if (message->origin.incarnation == node->stats.incarnation) release(node, entry, message->handle.token, true);
     } else if (delegation->recalled_id == 0 && evd_lock_token_compare(delegation->token, message->handle.token) == 0) {
         delegation->recalled_id = node->counter;
+        delegation->recalled_ms = node->now_ms;
         node->stats.events[EVD_LOCK_EVENT_RECALLED]++;
     }
 }

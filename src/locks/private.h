@@ -18,6 +18,7 @@
 enum {
     EVD_LOCK_RETRY_MS = 250,
     EVD_LOCK_LANE_DELEGATION_MS = 4000,
+    EVD_LOCK_LANE_TURN_MS = 50, /* a busy lane stays open this long after a recall, to spread the cost of a handoff */
     EVD_LOCK_CACHED_ENTRIES = 4096, /* above this, idle delegations and history are dropped early */
     EVD_LOCK_LOOPBACK_MESSAGES = 4 * EVD_LOCK_MAX_WAITERS,
     EVD_LOCK_FILTER_BYTES = 65536
@@ -36,7 +37,7 @@ struct evd_key_lock {
 struct evd_delegation {
     bool held, needs_barrier;
     struct evd_lock_token token;
-    int64_t expires_ms, retry_ms;
+    int64_t expires_ms, retry_ms, recalled_ms;
     int64_t floor_id;    /* replies to requests up to this id are stale */
     int64_t recalled_id; /* waiters with a later id need a new delegation; 0: not recalled */
     enum evd_lock_status last_reply;

@@ -55,7 +55,7 @@ test('waiters of one caller do not crowd out its holder', async () => {
 test('a token that is malformed or could have no effect is refused', async () => {
   const { admin } = review, study = pathOf(1), token = await lock(admin, study);
   assert.equal((await retitle(admin, study, `${token}0`, 0, 'No')).json.header, 'Lock-Token');
-  assert.equal((await admin.post(`${study}/lock/renew`, { token: 'x' })).json.pointer, '/token');
+  assert.match((await admin.post(`${study}/lock/renew`, { token: 'x' })).json.detail, /not a lock token/);
   await admin.refused('Malformed', 'POST', `${review.path}/stages`, { body: { name: 'No' }, headers: { 'Lock-Token': token } });
   await admin.refused('NotFound', 'POST', `${review.path}/studies/${newKey()}/lock`, { body: { lockId: newKey() } });
 });

@@ -33,7 +33,7 @@ int64_t evd_lock_homes_next_incarnation(const struct evd_call *call, struct evd_
     return ++homes->incarnation;
 }
 
-struct evd_outcome evd_lock_malformed(struct evd_call *call, const char *name, const char *message) {
+static struct evd_outcome malformed(struct evd_call *call, const char *name, const char *message) {
     return (struct evd_outcome){.code = EVD_MALFORMED,
                                 .detail = evd_text_from(message),
                                 .members = evd_text_print(call->arena, "\"pointer\":\"/%s\"", name)};
@@ -120,7 +120,7 @@ static struct evd_outcome stage_refuse(struct evd_call *call) {
     int64_t next = generation_of(((const struct evd_lock_homes *)call->state)->active) + 1;
     struct evd_home_map map;
     const char *error = evd_home_map_parse(&map, request->homes);
-    if (error != NULL) return evd_lock_malformed(call, "homes", error);
+    if (error != NULL) return malformed(call, "homes", error);
     if (request->generation == next) return evd_ok();
     return evd_refused(EVD_REASON_ADMISSION, evd_text_print(call->arena, "The next generation is %" PRId64 ".", next));
 }
@@ -148,7 +148,7 @@ static struct evd_outcome fence_refuse(struct evd_call *call) {
     if (generation_of(homes->staged) != request->generation) return not_staged();
     return find_node(homes, request->name) != NULL
                ? evd_ok()
-               : evd_lock_malformed(call, "name", "Neither the active nor the staged map has this node.");
+               : malformed(call, "name", "Neither the active nor the staged map has this node.");
 }
 
 static void fence_derive(struct evd_call *call) {

@@ -12,7 +12,4 @@ void evd_lock_homes_write(struct evd_call *call, struct evd_lock_homes *homes);
 /** Issues the next incarnation. It is at least the time in seconds, so tokens also increase after a restore. */
 int64_t evd_lock_homes_next_incarnation(const struct evd_call *call, struct evd_lock_homes *homes);
 
-/** Malformed, for the request member `name`. */
-struct evd_outcome evd_lock_malformed(struct evd_call *call, const char *name, const char *message);
-
 #endif

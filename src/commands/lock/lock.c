@@ -139,17 +139,20 @@ const struct evd_command evd_command_acquire_lock = {
 
 /* Renew and release. */
 
-static struct evd_outcome parse_token(struct evd_call *call, struct evd_text token) {
+static struct evd_outcome refuse_token(struct evd_call *call, struct evd_text token) {
     struct evd_lock_request *lock = &call->locking.lock;
-    if (!evd_lock_token_parse(token, &lock->handle.token))
-        return evd_lock_malformed(call, "token",
-                                  "This is not a lock token. Send the token that acquiring the lock returned.");
+    struct evd_outcome outcome = refuse_reader(call);
+    if (outcome.code != EVD_OK) return outcome;
+    if (!evd_lock_token_parse(token, &lock->handle.token)) {
+        outcome = evd_lock_outcome(EVD_LOCK_UNKNOWN);
+        outcome.detail = EVD_TEXT("This is not a lock token. Send the token that acquiring the lock returned.");
+    }
     lock->node_scope = lock->handle.token.generation == 0;
-    return evd_ok();
+    return outcome;
 }
 
-static struct evd_outcome renew_parse(struct evd_call *call) {
-    return parse_token(call, ((const struct evd_renew_lock_request *)call->request)->token);
+static struct evd_outcome renew_refuse(struct evd_call *call) {
+    return refuse_token(call, ((const struct evd_renew_lock_request *)call->request)->token);
 }
 
 static void renew_derive(struct evd_call *call) {
@@ -167,15 +170,14 @@ const struct evd_command evd_command_renew_lock = {
     .path = LOCK_PATH "/renew",
     .request = &evd_type_renew_lock_request,
     .outcomes = EVD_OUTCOMES(EVD_LOCK_NOT_HELD, EVD_LOCK_UNAVAILABLE, EVD_BUSY),
-    .parse = renew_parse,
     .read = read_study,
-    .refuse = refuse_reader,
+    .refuse = renew_refuse,
     .derive = renew_derive,
     .then = renew_then,
 };
 
-static struct evd_outcome release_parse(struct evd_call *call) {
-    return parse_token(call, ((const struct evd_release_lock_request *)call->request)->token);
+static struct evd_outcome release_refuse(struct evd_call *call) {
+    return refuse_token(call, ((const struct evd_release_lock_request *)call->request)->token);
 }
 
 static void release_derive(struct evd_call *call) {
@@ -194,9 +196,8 @@ const struct evd_command evd_command_release_lock = {
     .path = LOCK_PATH "/release",
     .request = &evd_type_release_lock_request,
     .outcomes = EVD_OUTCOMES(EVD_LOCK_NOT_HELD, EVD_LOCK_UNAVAILABLE, EVD_BUSY),
-    .parse = release_parse,
     .read = read_study,
-    .refuse = refuse_reader,
+    .refuse = release_refuse,
     .derive = release_derive,
     .then = release_then,
 };

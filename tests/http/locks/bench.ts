@@ -22,21 +22,34 @@ function report(name: string, value: number, unit: string, floor: number | null 
   console.log(name.padEnd(32), value.toFixed(2).padStart(10), unit, floor === null ? '' : `(${(value / floor).toFixed(2)} of ${floor.toFixed(2)})`);
 }
 
-/** Repeats the steps side by side, for the set time or for `count` steps in all. Returns the rate. */
-async function measure(name: string, steps: Step[], baseline: number | null = null, count?: number): Promise<number> {
-  const times: number[] = [], start = performance.now();
+type Sample = { latencies: number[]; completed: number; elapsedMs: number };
+
+/** Repeats the steps side by side, for `durationMs` or for `count` steps in all. */
+async function sample(steps: Step[], durationMs: number, count?: number): Promise<Sample> {
+  const latencies: number[] = [], start = performance.now();
+  let completed = 0; // within the time: a straggler in back-off must not lower the rate
   await Promise.all(steps.map(async step => {
-    while (count === undefined ? performance.now() - start < Number(seconds) * 1000 : times.length < count) {
+    while (count === undefined ? performance.now() - start < durationMs : latencies.length < count) {
       const before = performance.now();
       await step();
-      times.push(performance.now() - before);
+      latencies.push(performance.now() - before);
+      if (count !== undefined || performance.now() - start < durationMs) completed++;
     }
   }));
-  const rate = times.length * 1000 / (performance.now() - start);
-  times.sort((a, b) => a - b);
+  return { latencies, completed, elapsedMs: count === undefined ? durationMs : performance.now() - start };
+}
+
+/** Reports the rate, and the p99 relative to the median. Returns the rate. */
+function summarise(name: string, samples: Sample[], baseline: number | null = null): number {
+  const sorted = samples.flatMap(one => one.latencies).sort((a, b) => a - b);
+  const rate = samples.reduce((sum, one) => sum + one.completed, 0) * 1000 / samples.reduce((sum, one) => sum + one.elapsedMs, 0);
   report(name, rate, '/s', baseline);
-  report(`${name}-p99`, times[Math.floor(times.length * 0.99)]!, 'ms', times[times.length >> 1]); // against the median
+  report(`${name}-p99`, sorted[Math.floor(sorted.length * 0.99)]!, 'ms', sorted[sorted.length >> 1]);
   return rate;
+}
+
+async function measure(name: string, steps: Step[], baseline: number | null = null, count?: number): Promise<number> {
+  return summarise(name, [await sample(steps, Number(seconds) * 1000, count)], baseline);
 }
 
 function client(port: number, isComplete: (text: string) => boolean): (request: string) => Promise<string> {
@@ -121,34 +134,39 @@ async function local(): Promise<void> {
   await daemon.done();
 }
 
-/** Ten reviewers save on one study through three daemons. Returns the rate and the conflicts per Save. */
-async function saves(name: string, daemons: Daemon[], baseline: number[] = []): Promise<number[]> {
+/** Ten reviewers save on one study through three daemons. */
+async function savers(daemons: Daemon[]) {
   const review = await Review.ready(daemons[0]!, 1, { target: 10 });
   let saved = 0;
   const steps = await Promise.all(times(10, async index => {
     const post = httpClient(daemons[index % 3]!.api, (await review.member('reviewer')).token);
-    let baseVersion: string | null = null;
+    let last: Schemas['SessionReceipt'] | undefined;
     return async () => {
-      const answers = [{ question: 'participants', value: 1 + saved++ % 1000 }];
-      baseVersion = (await post<{ versionId: string }>(`${review.session()}/save`, review.body({}, { baseVersion, answers }))).versionId;
+      const answers = [{ question: 'participants', value: ++saved, baseRevision: last?.answers[0]?.revision ?? null }];
+      last = await post(`${review.session()}/save`, review.body({}, { baseVersion: last?.versionId ?? null, answers }));
     };
   }));
-  const conflicts = () => metric(daemons, 'evidenced_retries_total{command="Save"');
-  const rate = await measure(name, steps, baseline[0]), perSave = await conflicts() / saved;
-  report(`${name}-conflicts`, perSave, '/save', baseline[1]);
-  return [rate, perSave];
+  const conflictsPerSave = async () => await metric(daemons, 'evidenced_retries_total{command="Save"') / saved;
+  return { steps, samples: [] as Sample[], conflictsPerSave };
+}
+
+/** Alternates with a fleet that has no home map, so that both see the same machine. */
+async function lanes(daemons: Daemon[]): Promise<void> {
+  const first = await Daemon.start(), plain = [first, await first.beside(), await first.beside()];
+  const off = await savers(plain), on = await savers(daemons);
+  for (let round = 0; round < 4; round++)
+    for (const side of [off, on]) side.samples.push(await sample(side.steps, Number(seconds) * 1000));
+  summarise('lock-lanes', on.samples, summarise('lock-lanes-off', off.samples));
+  report('lock-lanes-conflicts', await on.conflictsPerSave(), '/save', await off.conflictsPerSave());
+  for (const daemon of plain.reverse()) await daemon.done();
 }
 
 async function cluster(): Promise<void> {
-  const first = await Daemon.start(), plain = [first, await first.beside(), await first.beside()];
-  const baseline = await saves('lock-lanes-off', plain);
-  for (const daemon of plain.reverse()) await daemon.done();
   const daemons = await startCluster(5, await freePorts(3)), keys = 200;
-  await saves('lock-lanes', daemons, baseline);
+  await lanes(daemons);
   const review = await Review.ready(daemons[0]!, keys);
   let next = 0;
-  const scan = (name: string, node: number) => measure(name, [locker(daemons[node]!, review, () => review.studies[next++ % keys]!)], null, keys);
-  await scan('lock-cold', 0);
+  await measure('lock-cold', [locker(daemons[0]!, review, () => review.studies[next++]!)], null, keys);
   const pair = times(2, node => locker(daemons[node]!, review));
   await measure('lock-cached', [pair[0]!]);
   await measure('lock-handoff', [() => pair[next++ % 2]!()]);

@@ -298,6 +298,19 @@ START_TEST(a_node_scoped_lock_does_not_pass_for_a_cluster_lock) {
 }
 END_TEST
 
+START_TEST(a_busy_lane_is_handed_on_after_a_short_turn) {
+    start();
+    key.kind = EVD_LOCK_LANE;
+    request *first = hold(B, 1), *remote = acquire(C, 2, LONG_MS), *early = acquire(B, 3, LONG_MS);
+    run_for(100);
+    request *late = acquire(B, 4, LONG_MS);
+    release(B, first);
+    release(B, early);
+    EXPECT(remote, EVD_LOCK_OK);
+    EXPECT(late, PENDING);
+}
+END_TEST
+
 START_TEST(a_lane_does_not_wait_for_a_dead_node) {
     start();
     key.kind = EVD_LOCK_LANE;
@@ -368,8 +381,8 @@ START_TEST(bad_maps_and_frames_are_refused) {
 }
 END_TEST
 
-EVD_TEST_MAIN("locks: coordinator", a_cold_lock_costs_one_round_trip_and_a_repeat_none,
-              waiters_are_served_in_order_and_leave_nothing_behind,
+EVD_TEST_MAIN("locks: coordinator", a_busy_lane_is_handed_on_after_a_short_turn,
+              a_cold_lock_costs_one_round_trip_and_a_repeat_none, waiters_are_served_in_order_and_leave_nothing_behind,
               any_node_serves_a_lock_and_a_write_elsewhere_forces_the_barrier,
               a_recall_closes_admission_but_lets_the_holder_renew, a_handoff_waits_for_a_write_that_outlives_its_lock,
               a_delegation_runs_from_its_request_and_a_late_grant_is_rejected,
