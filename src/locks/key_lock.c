@@ -99,8 +99,8 @@ enum evd_lock_status evd_key_lock_apply(struct evd_coordinator *node, struct evd
 static void install_holder(struct evd_coordinator *node, struct evd_lock_entry *entry,
                            struct evd_lock_request *request) {
     struct evd_lock_handle *handle = &request->handle;
-    handle->token =
-        request->node_scope ? (struct evd_lock_token){.incarnation = node->stats.incarnation} : entry->delegation.token;
+    handle->token = entry->delegation.token;
+    if (request->node_scope) handle->token = (struct evd_lock_token){.incarnation = node->stats.incarnation};
     handle->token.sequence = ++node->counter;
     handle->needs_barrier = !request->node_scope && entry->delegation.needs_barrier;
     if (handle->needs_barrier) entry->delegation.needs_barrier = false;

@@ -39,7 +39,7 @@ static bool unlock_and_notify(struct evd_locks *locks, const struct evd_lock_req
     (void)pthread_mutex_unlock(&locks->mutex);
     for (struct evd_lock_request *next; request != NULL; request = next) {
         next = request->next;
-        if (request == own)
+        if (own != NULL && request == own)
             completed = true;
         else
             request->done(request);

@@ -8,7 +8,8 @@
 
 static struct evd_lock_stats stats_of(_Atomic(struct evd_runtime *) *source) {
     const struct evd_runtime *runtime = atomic_load(source);
-    return runtime == NULL ? (struct evd_lock_stats){0} : evd_locks_stats(evd_runtime_locks(runtime));
+    if (runtime == NULL) return (struct evd_lock_stats){0};
+    return evd_locks_stats(evd_runtime_locks(runtime));
 }
 
 #define READER(name, member)                                                                                           \

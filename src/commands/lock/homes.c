@@ -68,10 +68,9 @@ static void update_nodes(struct evd_call *call, struct evd_lock_homes *homes) {
         const struct evd_home_map *map = parse_map(call, pass == 0 ? homes->active : homes->staged);
         for (int i = 0; i < map->count; i++) {
             struct evd_text name = evd_text_from(map->nodes[i].name);
-            const struct evd_lock_node *known = find_node(&before, name);
+            const struct evd_lock_node *known = find_node(&before, name), added = {.name = name};
             if (find_node(homes, name) == NULL)
-                homes->nodes.items[homes->nodes.count++] =
-                    known == NULL ? (struct evd_lock_node){.name = name} : *known;
+                homes->nodes.items[homes->nodes.count++] = known == NULL ? added : *known;
         }
     }
 }
