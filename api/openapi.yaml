@@ -52,8 +52,8 @@ info:
       the same key gives the same `Location` for ever.
     - **Long answers** come in pieces (`Transfer-Encoding: chunked`). One that cannot be finished is cut off, and HTTP clients
       then report an error: such a file is not whole, throw it away and ask again.
-    - **Files** of references are sent as they are: `text/csv`, `text/tab-separated-values` or
-      `application/x-research-info-systems`, in UTF-8, with a `Content-Length`.
+    - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
+      The format and the encoding are detected from the content.
     - **Bodies** are otherwise `application/json`, UTF-8, with a `Content-Length` and no `Content-Encoding`, at most 32 levels deep. A
       member the request does not have is a 400: a misspelt base must never be ignored. A member that occurs twice is one
       too, and so is a query parameter the path does not take. An optional member may be left out or `null`; both mean the same. `maxLength` counts characters as everywhere in
@@ -111,6 +111,12 @@ tags:
     description: Everybody's completed answers, as tables and lines; and whether what is stored holds together.
   - name: Service
     description: Probes and explanations. No token is needed.
+  - name: Claims
+    description: Getting the next study, holding it while you work, and releasing studies in batches.
+  - name: Locks
+    description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/locks.md for the guarantees.
+  - name: Screening
+    description: Profiles, votes, collective outcomes and adjudication.
 paths:
   /v1/projects:
     post:
@@ -163,6 +169,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -177,6 +184,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -185,6 +193,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -204,6 +213,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -639,6 +649,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -653,6 +664,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -661,6 +673,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -680,6 +693,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -926,6 +940,7 @@ paths:
             - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -942,6 +957,7 @@ paths:
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -952,6 +968,7 @@ paths:
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -973,6 +990,7 @@ paths:
         - Fenced
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -1360,7 +1378,7 @@ paths:
         - Studies
       summary: Add studies
       description: |-
-        Up to 1,000 rows at once. Each row is **added**, **matched** to the study that holds one of its identifiers already
+        Up to 1,000 rows at once. Each row is **added**, **matched** to the study that has a similar title and one of its identifiers
         (customId, DOI, PMID, OpenAlex id, however they are written: as an address, with `doi:`, in any case), or
         **refused**. A match is reported, never merged. A row needs a title or an identifier.
 
@@ -1419,6 +1437,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -1433,6 +1452,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -1441,6 +1461,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -1460,6 +1481,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -1670,7 +1692,7 @@ paths:
       description: |-
         What is in `set` is set, what `clear` names is taken away, everything else stays. `metadataVersion` is the study's as
         the person looked at it: when somebody corrected it since, the answer is `StaleBase`, base `metadata`. Identifiers
-        move with the study: an old one is free at once; one that another study holds is `ValidationFailed`, code
+        move with the study: an old one is free at once; one held by a study with a similar or missing title is `ValidationFailed`, code
         `heldByAnotherStudy`, with that study's `studyId`.
 
         Needs the role `admin`. The body has at most 1 MiB.
@@ -1678,6 +1700,7 @@ paths:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -1724,8 +1747,10 @@ paths:
             - `Locked`: The study is being updated in bulk.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1740,8 +1765,10 @@ paths:
                   - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -1750,8 +1777,10 @@ paths:
                     Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1759,7 +1788,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: CorrectStudy
@@ -1771,6 +1833,7 @@ paths:
         - Locked
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -1780,6 +1843,932 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/lock:
+    post:
+      operationId: acquireLock
+      tags:
+        - Locks
+      summary: Lock a study
+      description: |-
+        Excludes other lockers only: commands without a `Lock-Token` header are never blocked. Repeating the request with the
+        same `lockId` returns the same lock while it is held. For administrators, reviewers and reconcilers.
+
+        The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AcquireLockRequest"
+            example:
+              lockId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+              leaseMs: 15000
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockReceipt"
+              example:
+                token: 000000000000-00006b2dbf41-000000000000-00000000002a
+                leaseMs: 15000
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "423":
+          $ref: "#/components/responses/LockHeld"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: AcquireLock
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockHeld
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+    get:
+      operationId: getLock
+      tags:
+        - Locks
+      summary: Inspect a study's lock
+      description: |-
+        Only the holder, administrators and reconcilers see who holds it.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockView"
+              example:
+                held: true
+                holderId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                token: 000000000000-00006b2dbf41-000000000000-00000000002a
+                leaseMs: 9200
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetLock
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreCorrupt
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/lock/renew:
+    post:
+      operationId: renewLock
+      tags:
+        - Locks
+      summary: Extend a lock's lease
+      description: |-
+        For the holder. The token stays the same, and the lease is never shortened.
+
+        The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenewLockRequest"
+            example:
+              token: 000000000000-00006b2dbf41-000000000000-00000000002a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockReceipt"
+              example:
+                token: 000000000000-00006b2dbf41-000000000000-00000000002a
+                leaseMs: 15000
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenewLock
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/lock/release:
+    post:
+      operationId: releaseLock
+      tags:
+        - Locks
+      summary: Release a lock
+      description: |-
+        For the holder. An administrator may also release another member's lock, which revokes it.
+
+        The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReleaseLockRequest"
+            example:
+              token: 000000000000-00006b2dbf41-000000000000-00000000002a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockReceipt"
+              example:
+                token: 000000000000-00006b2dbf41-000000000000-00000000002a
+                leaseMs: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseLock
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/operator/lock-homes:
+    get:
+      operationId: getLockHomes
+      tags:
+        - Locks
+      summary: Read the home map
+      description: For the operator at the control socket; 404 for anyone else.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockHomesView"
+              example:
+                active:
+                  generation: 1
+                  homes: a=a.example.org:8082
+                  delegationSeconds: 30
+                digest: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                nodes:
+                  - name: a
+                    incarnation: 1798160193
+                    acknowledged: false
+                    fenced: false
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetLockHomes
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/operator/lock-homes/stage:
+    post:
+      operationId: stageLockHomes
+      tags:
+        - Locks
+      summary: Stage the next home map
+      description: |-
+        For the operator. Every node revokes its cluster locks and acknowledges. Replaces a map that is already staged.
+
+        The body has at most 1 MiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LockMapInput"
+            example:
+              generation: 1
+              homes: a=a.example.org:8082
+              delegationSeconds: 30
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockHomesView"
+              example:
+                staged:
+                  generation: 1
+                  homes: a=a.example.org:8082
+                  delegationSeconds: 30
+                nodes:
+                  - name: a
+                    incarnation: 1798160193
+                    acknowledged: false
+                    fenced: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StageLockHomes
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/operator/lock-homes/fence:
+    post:
+      operationId: fenceLockNode
+      tags:
+        - Locks
+      summary: Attest that a node is stopped
+      description: |-
+        For the operator. Takes the place of the node's acknowledgement. It does not stop the node.
+
+        The body has at most 1 MiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FenceLockNodeRequest"
+            example:
+              generation: 1
+              name: a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockHomesView"
+              example:
+                staged:
+                  generation: 1
+                  homes: a=a.example.org:8082
+                  delegationSeconds: 30
+                nodes:
+                  - name: a
+                    incarnation: 1798160193
+                    acknowledged: false
+                    fenced: true
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: FenceLockNode
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/operator/lock-homes/activate:
+    post:
+      operationId: activateLockHomes
+      tags:
+        - Locks
+      summary: Activate the staged home map
+      description: |-
+        For the operator. `LockUnavailable` until every node has acknowledged or is fenced.
+
+        The body has at most 1 MiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ActivateLockHomesRequest"
+            example:
+              generation: 1
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LockHomesView"
+              example:
+                active:
+                  generation: 1
+                  homes: a=a.example.org:8082
+                  delegationSeconds: 30
+                digest: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                nodes:
+                  - name: a
+                    incarnation: 1798160193
+                    acknowledged: false
+                    fenced: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ActivateLockHomes
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/imports:
     post:
@@ -1788,21 +2777,19 @@ paths:
         - Imports
       summary: Import a file of references
       description: |-
-        The body is the file as it is: CSV, TSV or RIS, in UTF-8, at most 50,000 rows. It is read whole before anything is
-        begun, and refused whole (`ValidationFailed`) where reading on would be guessing: each error has a `code`, the `row`
-        and `column` a person finds it by, and a sentence. Then it is an operation: ask for it at `Location`, or send
-        `Prefer: wait=30`.
+        The body is the file as it is, at most 250,000 records and 512 MiB; its format and encoding are detected. The whole
+        file is validated first. Each error of a `ValidationFailed` has a `code`, a `row`, a `column` and a message. A valid
+        file starts an operation: poll `Location`, or send `Prefer: wait=30`.
 
-        Each row is **added**, **matched** to the study that holds one of its identifiers already, or **refused**. A match is
-        listed and never inserted or merged: identifiers it has besides are not kept, so import the file that has the most of
-        them first. A row that hits two studies is refused, and one that has the customId of a study with another DOI or PMID.
-        All or nothing, unless `skipRefused`. Numbers of your own go in a column `customId`.
-        When the caller's role is taken away meanwhile, the import stops and what it added is taken away again.
+        Each record is **added**, **matched** or **refused**. It matches a study that has one of its identifiers and a
+        similar title; a record without identifiers matches only an exact repeat. A match fills in the study's empty fields
+        and overwrites nothing. Every added or matched record is kept as a citation. All or nothing, unless `skipRefused`.
+        If the caller loses the role meanwhile, the import is rolled back.
 
-        The same file sent again with the same key is the same operation: nothing is imported twice, however often the answer
-        got lost. With a new key it is a new import, and every row that has an identifier is matched.
+        The same file with the same key is the same operation, and resumes an interrupted one. With a new key it is a new
+        import whose records all match.
 
-        Needs the role `admin`. The body has at most 64 MiB.
+        Needs the role `admin`. The body has at most 512 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/DryRun"
@@ -1810,6 +2797,28 @@ paths:
         - $ref: "#/components/parameters/Delimiter"
         - $ref: "#/components/parameters/Label"
         - $ref: "#/components/parameters/Source"
+        - name: map
+          in: query
+          description: "`COLUMN=FIELD`: read this column or tag as that study field, or skip it with the field `ignore`. May be
+            repeated."
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              type: string
+              maxLength: 400
+              x-max-bytes: 400
+              minLength: 1
+        - name: encoding
+          in: query
+          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          schema:
+            type: string
+        - name: sheet
+          in: query
+          description: The name of the workbook's sheet to read. Detected unless given.
+          schema:
+            type: string
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
@@ -1825,6 +2834,9 @@ paths:
             schema:
               type: string
           application/x-research-info-systems:
+            schema:
+              type: string
+          application/octet-stream:
             schema:
               type: string
       responses:
@@ -1923,6 +2935,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -1937,6 +2950,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -1945,6 +2959,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -1959,11 +2974,12 @@ paths:
           $ref: "#/components/responses/Transport"
       x-command: CreateImport
       x-capability: administer
-      x-max-bytes: 67108864
+      x-max-bytes: 536870912
       x-outcomes:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -1984,7 +3000,8 @@ paths:
         worked on or corrected since, or that another import or batch was matched to, stays, and is listed with the result
         `stayed`; it goes once that import is undone too. What is taken away is found by nobody any more, and its identifiers
         are free: the file can be imported again. An import can be undone again while anything of it stayed; dry runs and refused
-        imports have nothing to undo.
+        imports have nothing to undo. Fields that the import filled in are emptied, unless they were corrected since or
+        another import gave them too.
 
         Needs the role `admin`.
       parameters:
@@ -2088,6 +3105,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -2102,6 +3120,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -2110,6 +3129,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -2128,6 +3148,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -2144,7 +3165,8 @@ paths:
         - Imports
       summary: What became of the rows
       description: |-
-        In the file's order. Without `result` those somebody may want to look at: refused, matched, stayed, and empty rows in
+        In the file's order. Without `result` those somebody may want to look at: refused, matched, stayed, rows with warnings,
+        and empty rows in
         the middle of the file. An undo lists studies, by the rows that brought them. A page may have fewer rows than
         `limit`, even none, and still a `next`.
 
@@ -2155,6 +3177,12 @@ paths:
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Cursor"
         - $ref: "#/components/parameters/Result"
+        - name: warned
+          in: query
+          description: Only rows with warnings.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -2221,6 +3249,96 @@ paths:
           $ref: "#/components/responses/Transport"
       x-command: ListOperationRows
       x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/citations:
+    get:
+      operationId: listCitations
+      tags:
+        - Studies
+      summary: List a study's citations
+      description: |-
+        Every imported record that added or matched the study, with its source, oldest first.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CitationPage"
+              example:
+                items:
+                  - id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                    result: added
+                    importId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    source: Embase, 2026-03-01
+                    place: 2
+                    record:
+                      title: Aspirin in acute stroke
+                      doi: 10.1000/182
+                    filled: []
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListCitations
+      x-capability: read
       x-outcomes:
         - RetryableConflict
         - Refused
@@ -2435,6 +3553,104 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/operations/{operation}/cancel:
+    post:
+      operationId: cancelOperation
+      tags:
+        - Imports
+      summary: Cancel an operation
+      description: |-
+        The operation rolls back and ends as `refused` with the refusal `Cancelled`. A cancelled import removes the studies it
+        added; a cancelled undo stops where it is. After a change has taken effect the response is `AlreadyDecided`.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `AlreadyDecided`: Already decided.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/AlreadyDecided"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CancelOperation
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - AlreadyDecided
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/save:
     post:
       operationId: save
@@ -2466,6 +3682,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -2523,14 +3740,17 @@ paths:
             - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `AtCapacity`: No place left.
             - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2546,14 +3766,17 @@ paths:
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/FormVersionNotRenderable"
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                   - $ref: "#/components/schemas/AtCapacity"
                   - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
                   - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -2563,14 +3786,17 @@ paths:
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
                     AtCapacity: "#/components/schemas/AtCapacity"
                     EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
                     StageCompleted: "#/components/schemas/StageCompleted"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2578,7 +3804,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Save
@@ -2591,12 +3850,14 @@ paths:
         - Fenced
         - OutcomeUnknown
         - Refused
+        - PublicationInProgress
         - SizeLimitExceeded
         - CommandDigestMismatch
         - FormVersionNotRenderable
         - DraftLeaseHeld
         - AtCapacity
         - EnoughReviewers
+        - StepLocked
         - StageCompleted
         - ValidationFailed
         - Malformed
@@ -2606,6 +3867,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/complete:
     post:
@@ -2624,6 +3887,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -2682,14 +3946,17 @@ paths:
             - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `AtCapacity`: No place left.
             - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2705,14 +3972,17 @@ paths:
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/FormVersionNotRenderable"
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                   - $ref: "#/components/schemas/AtCapacity"
                   - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
                   - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -2722,14 +3992,17 @@ paths:
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
                     AtCapacity: "#/components/schemas/AtCapacity"
                     EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
                     StageCompleted: "#/components/schemas/StageCompleted"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2737,7 +4010,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Complete
@@ -2750,12 +4056,14 @@ paths:
         - Fenced
         - OutcomeUnknown
         - Refused
+        - PublicationInProgress
         - SizeLimitExceeded
         - CommandDigestMismatch
         - FormVersionNotRenderable
         - DraftLeaseHeld
         - AtCapacity
         - EnoughReviewers
+        - StepLocked
         - StageCompleted
         - ValidationFailed
         - Malformed
@@ -2765,6 +4073,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/fix:
     post:
@@ -2795,6 +4105,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -2850,14 +4161,17 @@ paths:
             - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `AtCapacity`: No place left.
             - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2873,14 +4187,17 @@ paths:
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/FormVersionNotRenderable"
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                   - $ref: "#/components/schemas/AtCapacity"
                   - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
                   - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -2890,14 +4207,17 @@ paths:
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
                     AtCapacity: "#/components/schemas/AtCapacity"
                     EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
                     StageCompleted: "#/components/schemas/StageCompleted"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2905,7 +4225,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Fix
@@ -2918,12 +4271,14 @@ paths:
         - Fenced
         - OutcomeUnknown
         - Refused
+        - PublicationInProgress
         - SizeLimitExceeded
         - CommandDigestMismatch
         - FormVersionNotRenderable
         - DraftLeaseHeld
         - AtCapacity
         - EnoughReviewers
+        - StepLocked
         - StageCompleted
         - ValidationFailed
         - Malformed
@@ -2933,6 +4288,218 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/duplicate-unit:
+    post:
+      operationId: duplicateUnit
+      tags:
+        - Sessions
+      summary: Duplicate a unit instance
+      description: |-
+        Saves a new version with a copy of the instance and every saved answer below it. Nested instances get new ids, and
+        references between them follow. Each new answer shows its source as `copiedFrom`. Save the draft first: unsaved
+        answers become a conflict copy.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DuplicateUnitRequest"
+            example:
+              stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+              baseVersion: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
+              draft: null
+              source:
+                question: arm
+                path:
+                  - question: arm
+                    element: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+              instanceId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+              name: Aspirin 300 mg
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                sessionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                versionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                versionSeq: 2
+                state: savedIncomplete
+                formVersion: 1
+                studyVersion: 3
+                draftEtag: 2
+                answerCount: 2
+                answers:
+                  - question: arm
+                    path:
+                      - question: arm
+                        element: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+                    revision: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+            - `DraftLeaseHeld`: Being edited in another tab.
+            - `AtCapacity`: No place left.
+            - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/DraftLeaseHeld"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DuplicateUnit
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - DraftLeaseHeld
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/upgrade:
     post:
@@ -2952,6 +4519,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -3003,14 +4571,17 @@ paths:
             - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `AtCapacity`: No place left.
             - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3026,14 +4597,17 @@ paths:
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/FormVersionNotRenderable"
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                   - $ref: "#/components/schemas/AtCapacity"
                   - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
                   - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -3043,14 +4617,17 @@ paths:
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
                     AtCapacity: "#/components/schemas/AtCapacity"
                     EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
                     StageCompleted: "#/components/schemas/StageCompleted"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3058,7 +4635,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Upgrade
@@ -3071,12 +4681,14 @@ paths:
         - Fenced
         - OutcomeUnknown
         - Refused
+        - PublicationInProgress
         - SizeLimitExceeded
         - CommandDigestMismatch
         - FormVersionNotRenderable
         - DraftLeaseHeld
         - AtCapacity
         - EnoughReviewers
+        - StepLocked
         - StageCompleted
         - ValidationFailed
         - Malformed
@@ -3086,6 +4698,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/withdraw:
     post:
@@ -3103,6 +4717,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -3158,6 +4773,7 @@ paths:
             - `DraftLeaseHeld`: Being edited in another tab.
             - `StageCompleted`: The stage is completed.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3178,6 +4794,7 @@ paths:
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                   - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -3192,6 +4809,7 @@ paths:
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
                     StageCompleted: "#/components/schemas/StageCompleted"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3199,7 +4817,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Withdraw
@@ -3224,6 +4875,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/reviewers/{investigator}/release:
     post:
@@ -3243,6 +4896,7 @@ paths:
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/Investigator"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -3296,6 +4950,7 @@ paths:
             - `DraftLeaseHeld`: Being edited in another tab.
             - `StageCompleted`: The stage is completed.
             - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3316,6 +4971,7 @@ paths:
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                   - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -3330,6 +4986,7 @@ paths:
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
                     StageCompleted: "#/components/schemas/StageCompleted"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3337,7 +4994,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ReleasePlace
@@ -3362,6 +5052,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/exposures:
     post:
@@ -3421,6 +5113,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: Some answers need attention.
           headers:
@@ -3435,6 +5128,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -3443,6 +5137,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -3462,6 +5157,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - ValidationFailed
         - Malformed
@@ -4745,6 +6441,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `DraftLeaseHeld`: Being edited in another tab.
           headers:
@@ -4760,6 +6457,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                 discriminator:
@@ -4769,6 +6467,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
         "413":
@@ -4789,6 +6488,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - DraftLeaseHeld
         - Malformed
@@ -4855,6 +6555,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `DraftLeaseHeld`: Being edited in another tab.
           headers:
             X-Request-Id:
@@ -4869,6 +6570,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/DraftLeaseHeld"
                 discriminator:
                   propertyName: outcome
@@ -4877,6 +6579,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -4896,6 +6599,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - DraftLeaseHeld
         - Malformed
         - NotFound
@@ -4966,6 +6670,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
           headers:
             X-Request-Id:
@@ -4980,6 +6685,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                 discriminator:
                   propertyName: outcome
@@ -4988,6 +6694,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -5007,6 +6714,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - Malformed
         - NotFound
@@ -5369,6 +7077,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
           headers:
             X-Request-Id:
@@ -5382,6 +7091,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                 discriminator:
                   propertyName: outcome
@@ -5389,6 +7099,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -5406,6 +7117,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - Malformed
         - NotFound
@@ -5550,6 +7262,7 @@ paths:
             - `RetryableConflict`: Busy.
             - `OutcomeUnknown`: Checking whether it landed.
             - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
           headers:
             X-Request-Id:
@@ -5563,6 +7276,7 @@ paths:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                 discriminator:
                   propertyName: outcome
@@ -5570,6 +7284,7 @@ paths:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -5587,6 +7302,7 @@ paths:
         - RetryableConflict
         - OutcomeUnknown
         - Refused
+        - SizeLimitExceeded
         - CommandDigestMismatch
         - Malformed
         - NotFound
@@ -5594,6 +7310,2511 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/next:
+    post:
+      operationId: nextStudy
+      tags:
+        - Claims
+      summary: Claim the next study
+      description: |-
+        Claims a study that needs the caller, in random order. A claim the caller already holds is returned first.
+        When there is none, `study` is null and `reason` says why.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NextRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NextReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                study: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                claim:
+                  studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  kind: profileSlot
+                  scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                  pages: 1
+                  claimedAt: 2026-03-01T09:00:00.000Z
+                  leaseMs: 7200000
+                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: NextStudy
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim:
+    post:
+      operationId: claimStudy
+      tags:
+        - Claims
+      summary: Claim a particular study
+      description: |-
+        Takes a slot, or adds a page to the caller's claim. The first Save or decision replaces the claim.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClaimRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                claim:
+                  studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  kind: profileSlot
+                  scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                  pages: 1
+                  claimedAt: 2026-03-01T09:00:00.000Z
+                  leaseMs: 7200000
+                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `AtCapacity`: No place left.
+            - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ClaimStudy
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/heartbeat:
+    post:
+      operationId: renewClaim
+      tags:
+        - Claims
+      summary: Send a claim's heartbeat
+      description: |-
+        Extends the lease once a quarter of it has passed. `claim` is null when the claim has ended.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClaimRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                stamp: "117203451199488004"
+                claim:
+                  studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  kind: profileSlot
+                  scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                  pages: 1
+                  claimedAt: 2026-03-01T09:00:00.000Z
+                  leaseMs: 7200000
+                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenewClaim
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/leave:
+    post:
+      operationId: leaveClaim
+      tags:
+        - Claims
+      summary: Leave a study
+      description: |-
+        Removes a page from the claim. The last page releases it, unless a recently written draft keeps it.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LeaveClaimRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                claim: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: LeaveClaim
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/skip:
+    post:
+      operationId: skipStudy
+      tags:
+        - Claims
+      summary: Skip a study
+      description: |-
+        Releases the caller's claim. NextStudy then offers them the study only with `includeSkipped`. A draft is kept.
+
+        Needs the role `reviewer`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                claim: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SkipStudy
+      x-capability: extract
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/release:
+    post:
+      operationId: releaseClaim
+      tags:
+        - Claims
+      summary: Release another reviewer's claim
+      description: |-
+        Frees the slot and records that in the pool ledger. The reviewer's draft is kept.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReleaseClaimRequest"
+            example:
+              reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                claim: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseClaim
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/claims:
+    get:
+      operationId: listClaims
+      tags:
+        - Claims
+      summary: List a stage's claims
+      description: |-
+        Who holds which study, and until when.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimedStudyPage"
+              example:
+                items:
+                  - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                    title: Aspirin after stroke
+                    claims:
+                      - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                        stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                        kind: profileSlot
+                        scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                        reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                        pages: 1
+                        claimedAt: 2026-03-01T09:00:00.000Z
+                        leaseMs: 7200000
+                        leaseExpiresAt: 2026-03-01T11:00:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListClaims
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/work:
+    get:
+      operationId: listWork
+      tags:
+        - Claims
+      summary: List my work
+      description: |-
+        The caller's claims, and their sessions that are unfinished, have a draft or need updating.
+        A page examines at most 500 sessions, so it can be short and still have a `next`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WorkPage"
+              example:
+                items:
+                  - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                    title: Aspirin after stroke
+                    formId: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
+                    stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    state: draft
+                    hasDraft: true
+                    needsUpdating: false
+                next: null
+                claims: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListWork
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/batches:
+    post:
+      operationId: openBatch
+      tags:
+        - Claims
+      summary: Open a batch, or grant studies to a reviewer
+      description: |-
+        From its first batch or grant on, a stage admits new reviewers only to studies that were opened or granted to them.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OpenBatchRequest"
+            example:
+              planVersion: 0
+              count: 1
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OpenBatchReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                planVersion: 1
+                studies:
+                  - 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                more: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: OpenBatch
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/pool-ledger:
+    get:
+      operationId: listPoolEvents
+      tags:
+        - Claims
+      summary: Read the pool ledger
+      description: |-
+        Batches, grants and released claims, newest first.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PoolEventPage"
+              example:
+                items:
+                  - kind: batchOpened
+                    studies:
+                      - 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                    actorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                    at: 2026-03-01T09:00:00.000Z
+                next: null
+                planVersion: 1
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListPoolEvents
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/profiles:
+    post:
+      operationId: createProfile
+      tags:
+        - Screening
+      summary: Create a screening profile
+      description: |-
+        Stores the definition as a draft. Publish it, and name the profile in a stage's `profileId`.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateProfileRequest"
+            example:
+              name: Abstracts
+              definition:
+                criteria: Randomised trials in adults.
+                agreement:
+                  mode: dual
+                exclusionReasons:
+                  - id: design
+                    label: Wrong design
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateProfile
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: listProfiles
+      tags:
+        - Screening
+      summary: List the profiles
+      description: |-
+        By name.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProfilePage"
+              example:
+                items:
+                  - id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    name: Abstracts
+                    version: 2
+                    publishedVersion: 1
+                    definition:
+                      criteria: Randomised trials in adults.
+                      agreement:
+                        mode: dual
+                      exclusionReasons:
+                        - id: design
+                          label: Wrong design
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListProfiles
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}:
+    get:
+      operationId: getProfile
+      tags:
+        - Screening
+      summary: Read a profile
+      description: |-
+        With its published definition.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProfileView"
+              example:
+                id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                name: Abstracts
+                version: 2
+                publishedVersion: 1
+                definition:
+                  criteria: Randomised trials in adults.
+                  agreement:
+                    mode: dual
+                  exclusionReasons:
+                    - id: design
+                      label: Wrong design
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProfile
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/draft:
+    post:
+      operationId: editProfile
+      tags:
+        - Screening
+      summary: Replace a profile's draft
+      description: |-
+        Reviewers see no change until the draft is published.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditProfileRequest"
+            example:
+              baseVersion: 1
+              definition:
+                criteria: Randomised trials in adults.
+                agreement:
+                  mode: dual
+                exclusionReasons:
+                  - id: design
+                    label: Wrong design
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: EditProfile
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/publications:
+    post:
+      operationId: publishProfile
+      tags:
+        - Screening
+      summary: Publish a profile
+      description: |-
+        Makes the draft the profile's first version.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PublishProfileRequest"
+            example:
+              baseVersion: 1
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PublishProfile
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/versions/{version}:
+    get:
+      operationId: getProfileVersion
+      tags:
+        - Screening
+      summary: Read a published version of a profile
+      description: |-
+        It never changes.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProfileVersionView"
+              example:
+                id: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
+                profileVersion: 1
+                publishedAt: 2026-03-01T09:00:00.000Z
+                definition:
+                  criteria: Randomised trials in adults.
+                  agreement:
+                    mode: dual
+                  exclusionReasons:
+                    - id: design
+                      label: Wrong design
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProfileVersion
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/decision:
+    post:
+      operationId: decide
+      tags:
+        - Screening
+      summary: Vote on a study, or correct my vote
+      description: |-
+        Stores the vote, recomputes the outcome and ends the caller's claim. A first vote needs a claim or a free slot.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DecideRequest"
+            example:
+              profileVersion: 1
+              decision: exclude
+              reason: design
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DecisionReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                decisionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                studyVersion: 3
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `AtCapacity`: No place left.
+            - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: Decide
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/complete-and-decide:
+    post:
+      operationId: completeAndDecide
+      tags:
+        - Screening
+      summary: Complete a form and vote
+      description: |-
+        Commits both together, in a stage that has a form and a profile. If only the form has no slot left, the vote is
+        stored, `dependentClaim` says why, and the answers stay in the draft or in a conflict copy.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CompleteAndDecideRequest"
+            example:
+              complete:
+                stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                formVersion: 1
+                baseVersion: null
+                draft: null
+                answers: []
+              decide:
+                profileVersion: 1
+                decision: include
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DecisionReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                decisionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                studyVersion: 3
+                dependentClaim: EnoughReviewers
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+            - `DraftLeaseHeld`: Being edited in another tab.
+            - `AtCapacity`: No place left.
+            - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/DraftLeaseHeld"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CompleteAndDecide
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - DraftLeaseHeld
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/adjudication:
+    post:
+      operationId: adjudicate
+      tags:
+        - Screening
+      summary: Settle a conflict
+      description: |-
+        For somebody who did not vote on the study. The adjudication applies until one of the votes is corrected.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdjudicateRequest"
+            example:
+              profileVersion: 1
+              decision: include
+              inputs:
+                - 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                - 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
+      responses:
+        "200":
+          description: It took effect; the receipt.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DecisionReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+                studyVersion: 6
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Something you built on has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: Checking whether it landed.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: Adjudicate
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/profiles/{profile}:
+    get:
+      operationId: getScreening
+      tags:
+        - Screening
+      summary: Read a study's screening
+      description: |-
+        A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
+        outcome; those who are reviewers too, only once the study needs no more votes.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ScreeningView"
+              example:
+                studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                title: Aspirin after stroke
+                voteCount: 1
+                updating: false
+                own:
+                  id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                  authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                  decision: include
+                  profileVersion: 1
+                  at: 2026-03-01T09:00:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetScreening
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/profiles/{profile}/history:
+    get:
+      operationId: listOutcomes
+      tags:
+        - Screening
+      summary: Read the history of a screening outcome
+      description: |-
+        Every vote, correction, adjudication and re-evaluation with the outcome after it, oldest first.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OutcomePage"
+              example:
+                items:
+                  - seq: 2
+                    at: 2026-03-01T09:00:00.000Z
+                    outcome:
+                      profileVersion: 1
+                      candidateResult: Conflict
+                      finalResult: Conflict
+                      includes: 1
+                      excludes: 1
+                      needed: 2
+                      inputs:
+                        - 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                        - 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
+                    cause:
+                      id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                      authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                      decision: include
+                      profileVersion: 1
+                      at: 2026-03-01T09:00:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListOutcomes
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/conflicts:
+    get:
+      operationId: listConflicts
+      tags:
+        - Screening
+      summary: List conflicts that await adjudication
+      description: |-
+        At most 100 per page.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: What is there.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ScreeningPage"
+              example:
+                items:
+                  - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                    title: Aspirin after stroke
+                    voteCount: 2
+                    updating: false
+                    own: null
+                    outcome:
+                      profileVersion: 1
+                      candidateResult: Conflict
+                      finalResult: Conflict
+                      includes: 1
+                      excludes: 1
+                      needed: 2
+                      inputs:
+                        - 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                        - 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListConflicts
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
         - OutOfMemory
   /v1/projects/{project}/forms/{form}/exports/answers.csv:
     get:
@@ -5615,6 +9836,12 @@ paths:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -5800,6 +10027,12 @@ paths:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
         - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -5880,12 +10113,19 @@ paths:
       description: |-
         Counts, the digests of the three files' bytes, and what each column means. It walks the same sessions as the files
         do, so on a large project it takes as long. Its digests are those of the files when nothing was completed or
-        reopened between; of CSV files, without `spreadsheet=safe`.
+        reopened between; of CSV files, with the same `spreadsheet` and `bom`.
 
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -5976,6 +10216,427 @@ paths:
         - RetryableConflict
         - Refused
         - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/answers.xlsx:
+    get:
+      operationId: exportAnswersXlsx
+      tags:
+        - Exports
+      summary: Export answers as a workbook
+      description: |-
+        The table of `answers.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+        workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: "What is there. In pieces: one whose end is missing is not whole."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnswersXlsx
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/series.xlsx:
+    get:
+      operationId: exportSeriesXlsx
+      tags:
+        - Exports
+      summary: Export series as a workbook
+      description: |-
+        The table of `series.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+        workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: "What is there. In pieces: one whose end is missing is not whole."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportSeriesXlsx
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/references.csv:
+    get:
+      operationId: exportReferencesCsv
+      tags:
+        - Exports
+      summary: Export references as a table
+      description: |-
+        One row for each study: `studyId` and all bibliographic fields. Importing the file restores those fields.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: "What is there. In pieces: one whose end is missing is not whole."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "studyId,title,abstract\r
+
+                8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportReferencesCsv
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/references.xlsx:
+    get:
+      operationId: exportReferencesXlsx
+      tags:
+        - Exports
+      summary: Export references as a workbook
+      description: |-
+        The table of `references.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+        workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: "What is there. In pieces: one whose end is missing is not whole."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportReferencesXlsx
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/references.ris:
+    get:
+      operationId: exportReferencesRis
+      tags:
+        - Exports
+      summary: Export references as RIS
+      description: |-
+        One record for each study, with its id in `ID`. Importing the file restores all bibliographic fields.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: "What is there. In pieces: one whose end is missing is not whole."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            application/x-research-info-systems:
+              schema:
+                type: string
+              example: "TY  - JOUR\r
+
+                ID  - 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5\r
+
+                TI  - Aspirin and early recurrence\r
+
+                ER  -"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportReferencesRis
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -6149,6 +10810,56 @@ paths:
           $ref: "#/components/responses/NotFound"
 components:
   schemas:
+    AcquireLockRequest:
+      type: object
+      description: The lock to acquire.
+      required:
+        - lockId
+      properties:
+        lockId:
+          type: string
+          format: uuid
+          description: A UUID that is new for each acquisition and the same for its retries.
+        leaseMs:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 100
+          maximum: 600000
+          description: "How long the lock lasts without renewal. Default: 15000. A cluster may grant less."
+        waitMs:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 30000
+          description: "How long to wait for another holder. Default: 0."
+        releaseOnCommit:
+          type:
+            - boolean
+            - "null"
+          description: Release the lock when the first command commits under it. Acquiring again without this keeps it.
+        nodeOnly:
+          type:
+            - boolean
+            - "null"
+          description: Exclude only lockers on this node. In a cluster, other nodes can then have holders of their own.
+      additionalProperties: false
+    ActivateLockHomesRequest:
+      type: object
+      description: The map to activate.
+      required:
+        - generation
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: The staged generation.
+      additionalProperties: false
     AddStudiesRequest:
       type: object
       description: Rows to add.
@@ -6159,7 +10870,7 @@ components:
           type: array
           maxItems: 1000
           items:
-            $ref: "#/components/schemas/StudyRow"
+            $ref: "#/components/schemas/StudyRowInput"
           description: The rows.
         skipRefused:
           type:
@@ -6167,6 +10878,152 @@ components:
             - "null"
           description: Add what can be added and report the rest, instead of all or nothing.
       additionalProperties: false
+    AdjudicateRequest:
+      type: object
+      description: Settles conflicting votes.
+      required:
+        - decision
+        - profileVersion
+        - inputs
+      properties:
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        subReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Ids of sub-reasons of that reason.
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version whose criteria the person saw.
+        baseDecision:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The adjudication in force, to replace it.
+        inputs:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: The outcome's `inputs` as the adjudicator saw them.
+      additionalProperties: false
+    Agreement:
+      type: object
+      description: How votes become an outcome.
+      required:
+        - mode
+      properties:
+        mode:
+          $ref: "#/components/schemas/AgreementMode"
+          description: The rule.
+        reviewers:
+          type: integer
+          format: int64
+          minimum: 2
+          maximum: 100
+          description: The number of votes in majority mode.
+    AgreementInput:
+      type: object
+      description: How votes become an outcome.
+      required:
+        - mode
+      properties:
+        mode:
+          $ref: "#/components/schemas/AgreementMode"
+          description: The rule.
+        reviewers:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 2
+          maximum: 100
+          description: The number of votes in majority mode.
+      additionalProperties: false
+    AgreementMode:
+      type: string
+      description: |-
+        `single`: one vote decides. `dual`: two votes; a disagreement is adjudicated. `tieBreak`: two votes, and a third
+        if they disagree. `majority`: `reviewers` votes; a tie is adjudicated.
+      enum:
+        - single
+        - dual
+        - tieBreak
+        - majority
+    AlreadyDecided:
+      type: object
+      description: Already decided. Nothing was changed.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:already-decided
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: The outcome in a few words, the same every time.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status again.
+        detail:
+          type: string
+          description: A sentence to show to the person.
+        instance:
+          type: string
+          description: The request, for the operator's log.
+        outcome:
+          type: string
+          const: AlreadyDecided
+          description: What happened. Decide by this.
+        retryable:
+          type: boolean
+          const: false
+          description: May the same request succeed later?
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:already-decided
+          title: Already decided
+          status: 409
+          detail: This has already been decided.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: AlreadyDecided
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     AnswerChange:
       type: object
       description: One changed answer.
@@ -6451,6 +11308,10 @@ components:
         current:
           $ref: "#/components/schemas/AnswerRevisionView"
           description: What the answer is now.
+        copiedFrom:
+          type: string
+          format: uuid
+          description: The revision that DuplicateUnit copied this one from.
     AtCapacity:
       type: object
       description: No place left. All places on this study are taken right now. One may become free.
@@ -6491,6 +11352,10 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        copyId:
+          type: string
+          format: uuid
+          description: The conflict copy that holds the answers of a Save, unless the draft does.
       examples:
         - type: urn:evidenced:problem:at-capacity
           title: No place left
@@ -6729,6 +11594,258 @@ components:
           maximum: 100
           description: Most places at once, claims and unfinished work included. Left out, the target.
       additionalProperties: false
+    CitationPage:
+      type: object
+      description: One page of citations.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/CitationView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    CitationView:
+      type: object
+      description: One imported record.
+      required:
+        - id
+        - result
+        - importId
+        - source
+        - record
+        - filled
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        result:
+          $ref: "#/components/schemas/RowResult"
+          description: What became of the row.
+        importId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The import; null for a batch of studies.
+        source:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the file came from, as who imported it called it.
+        place:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "The row, as a person finds it: a table's rows count from 1 with the header, in RIS it is the line the
+            record begins on."
+        record:
+          $ref: "#/components/schemas/StudyRow"
+          description: The record as it was read, with normalised identifiers.
+        labels:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/StudyLabel"
+          description: Columns of the file it came from, carried along unread.
+        filled:
+          type: array
+          maxItems: 32
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: The study's empty fields that this record filled in.
+    ClaimReceipt:
+      type: object
+      description: The claim after the command.
+      required:
+        - stamp
+        - claim
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: When, in the order of everything written. A decimal number in a string.
+        claim:
+          $ref: "#/components/schemas/ClaimViewOrNull"
+          description: "Null: the reviewer holds none."
+    ClaimRequest:
+      type: object
+      description: The page that holds a claim.
+      properties:
+        pageId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A random id of the browser tab, so that several tabs can share the claim.
+      additionalProperties: false
+    ClaimView:
+      type: object
+      description: A reviewer's temporary hold on a slot of a study.
+      required:
+        - studyId
+        - stageId
+        - kind
+        - scopeId
+        - reviewerId
+        - pages
+        - claimedAt
+        - leaseMs
+        - leaseExpiresAt
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage it was taken through.
+        kind:
+          $ref: "#/components/schemas/SlotKind"
+          description: Whether the reviewer is to screen the study or fill in its form.
+        scopeId:
+          type: string
+          format: uuid
+          description: The form or profile.
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        pages:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many pages hold it.
+        claimedAt:
+          type: string
+          format: date-time
+          description: When it was taken.
+        leaseMs:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The length of the lease. Send a heartbeat within a third of it.
+        leaseExpiresAt:
+          type: string
+          format: date-time
+          description: When it ends, unless a heartbeat or a recent draft extends it.
+    ClaimViewOrNull:
+      type:
+        - object
+        - "null"
+      description: A reviewer's temporary hold on a slot of a study.
+      required:
+        - studyId
+        - stageId
+        - kind
+        - scopeId
+        - reviewerId
+        - pages
+        - claimedAt
+        - leaseMs
+        - leaseExpiresAt
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage it was taken through.
+        kind:
+          $ref: "#/components/schemas/SlotKind"
+          description: Whether the reviewer is to screen the study or fill in its form.
+        scopeId:
+          type: string
+          format: uuid
+          description: The form or profile.
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        pages:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many pages hold it.
+        claimedAt:
+          type: string
+          format: date-time
+          description: When it was taken.
+        leaseMs:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The length of the lease. Send a heartbeat within a third of it.
+        leaseExpiresAt:
+          type: string
+          format: date-time
+          description: When it ends, unless a heartbeat or a recent draft extends it.
+    ClaimedStudyPage:
+      type: object
+      description: One page of claimed studies.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ClaimedStudyView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+    ClaimedStudyView:
+      type: object
+      description: A study and its claims.
+      required:
+        - studyId
+        - title
+        - claims
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        claims:
+          type: array
+          maxItems: 400
+          items:
+            $ref: "#/components/schemas/ClaimView"
+          description: One past its expiry is listed until it is removed or a draft extends it.
     ClockDrift:
       type: object
       description: The clock is wrong. The service is not well. Nothing was changed.
@@ -6826,17 +11943,33 @@ components:
           outcome: CommandDigestMismatch
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    CompleteAndDecideRequest:
+      type: object
+      description: A Complete and a vote in one stage.
+      required:
+        - complete
+        - decide
+      properties:
+        complete:
+          $ref: "#/components/schemas/SaveRequest"
+          description: As for Complete.
+        decide:
+          $ref: "#/components/schemas/DecideRequest"
+          description: As for Decide.
+      additionalProperties: false
     CopyReason:
       type: string
-      description: "Why a copy was kept: another tab held the draft (`leaseHeld`), the session had a newer version
-        (`staleAutosave`), the sequence was used for something else (`sequence`), the content had changed
-        (`precondition`), a Save or an adopted copy said nothing of it or something else (`leftOut`)."
+      description: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the
+        draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else
+        (`sequence`), the content had changed (`precondition`), a Save or an adopted copy said nothing of it or
+        something else (`leftOut`)."
       enum:
         - leaseHeld
         - staleAutosave
         - sequence
         - precondition
         - leftOut
+        - notAdmitted
     CopyState:
       type: string
       description: What became of a copy.
@@ -6857,13 +11990,13 @@ components:
           minimum: 0
           description: The study's `metadataVersion` as the person looked at it.
         set:
-          $ref: "#/components/schemas/StudyRow"
+          $ref: "#/components/schemas/StudyRowInput"
           description: Members to set.
         clear:
           type:
             - array
             - "null"
-          maxItems: 11
+          maxItems: 15
           items:
             type: string
             maxLength: 40
@@ -6892,6 +12025,22 @@ components:
           items:
             $ref: "#/components/schemas/QuestionInput"
           description: The questions, in the order they are asked.
+      additionalProperties: false
+    CreateProfileRequest:
+      type: object
+      description: A new profile.
+      required:
+        - name
+        - definition
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What people call it.
+        definition:
+          $ref: "#/components/schemas/ProfileDefinitionInput"
+          description: Its first draft.
       additionalProperties: false
     CreateProjectRequest:
       type: object
@@ -6939,7 +12088,240 @@ components:
           minimum: 1
           maximum: 10080
           description: Kept for a later version, without effect yet. 120 unless given.
+        profileId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The screening profile that reviewers decide by here.
+        requiresInclude:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+        maxUnfinishedStudies:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 1000
+          description: "How many unfinished studies one reviewer may hold in the stage. 0 or left out: no limit."
       additionalProperties: false
+    DecideRequest:
+      type: object
+      description: A vote, or a correction of the caller's vote.
+      required:
+        - decision
+        - profileVersion
+      properties:
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        subReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Ids of sub-reasons of that reason.
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version whose criteria the person saw.
+        baseDecision:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The vote it corrects. Left out for the first.
+        dependentStage:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: "At Include, claim this stage's form. Default: the form of the same stage, if any."
+      additionalProperties: false
+    DecisionReceipt:
+      type: object
+      description: A stored decision. It says nothing of other votes.
+      required:
+        - commandId
+        - stamp
+        - decisionId
+        - studyVersion
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: When, in the order of everything written. A decimal number in a string.
+        decisionId:
+          type: string
+          format: uuid
+          description: The `baseDecision` of a correction.
+        studyVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The study's version after this.
+        dependentClaim:
+          type: string
+          maxLength: 60
+          x-max-bytes: 60
+          description: "`OK`, or the outcome that refused the form's slot. The decision stands either way."
+        claim:
+          $ref: "#/components/schemas/ClaimView"
+          description: The claim on the dependent form.
+        session:
+          $ref: "#/components/schemas/SessionReceipt"
+          description: The completed form.
+        copyId:
+          type: string
+          format: uuid
+          description: Where the answers are stored when the form's slot was refused.
+    DecisionView:
+      type: object
+      description: A vote or an adjudication.
+      required:
+        - id
+        - authorId
+        - decision
+        - profileVersion
+        - at
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        authorId:
+          type: string
+          format: uuid
+          description: Who decided.
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        subReasons:
+          type: array
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Ids of sub-reasons of that reason.
+        notes:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version whose criteria the person saw.
+        previousId:
+          type: string
+          format: uuid
+          description: The decision it replaces.
+        inputs:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: "Of an adjudication: the votes it settles."
+        at:
+          type: string
+          format: date-time
+          description: When it was done.
+    DecisionViewOrNull:
+      type:
+        - object
+        - "null"
+      description: A vote or an adjudication.
+      required:
+        - id
+        - authorId
+        - decision
+        - profileVersion
+        - at
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        authorId:
+          type: string
+          format: uuid
+          description: Who decided.
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        subReasons:
+          type: array
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Ids of sub-reasons of that reason.
+        notes:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version whose criteria the person saw.
+        previousId:
+          type: string
+          format: uuid
+          description: The decision it replaces.
+        inputs:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: "Of an adjudication: the votes it settles."
+        at:
+          type: string
+          format: date-time
+          description: When it was done.
     DefinitionVector:
       type: object
       description: Versions of the definitions something was evaluated under.
@@ -7478,6 +12860,85 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Draining
           retryable: true
+    DuplicateUnitRequest:
+      type: object
+      description: A saved unit instance to copy.
+      required:
+        - stage
+        - baseVersion
+        - draft
+        - source
+        - instanceId
+        - name
+      properties:
+        stage:
+          type: string
+          format: uuid
+          description: The stage the reviewer came by.
+        baseVersion:
+          type: string
+          format: uuid
+          description: The `versionId` the changes were made from.
+        draft:
+          $ref: "#/components/schemas/DraftBaseOrNull"
+          description: The draft this was typed in. Null when nothing was autosaved.
+        source:
+          $ref: "#/components/schemas/AnswerPlaceInput"
+          description: The question and path of the instance.
+        instanceId:
+          type: string
+          format: uuid
+          description: A new random id for the copy.
+        name:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The copy's name.
+        exposures:
+          type:
+            - array
+            - "null"
+          maxItems: 2000
+          items:
+            type: string
+            format: uuid
+          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
+            is passed over. An empty list says that there were none.
+      additionalProperties: false
+    EditProfileRequest:
+      type: object
+      description: A new draft of a profile.
+      required:
+        - baseVersion
+        - definition
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The profile's `version`.
+        definition:
+          $ref: "#/components/schemas/ProfileDefinitionInput"
+          description: Replaces the draft.
+      additionalProperties: false
+    EmptyReason:
+      type: string
+      description: |-
+        `poolEmpty`: no study in the pool needs a reviewer. `needsOthers`: the rest need somebody other than the caller.
+        `allTaken`: other reviewers hold the rest. `onlySkipped`: the caller skipped the rest. `updating`: a definition or
+        study is changing; retry shortly. `searching`: the search reached its limit for one request; request again with a new
+        key. `limitReached`: the caller has too many unfinished studies. `notPublished`: the stage has no published form or
+        profile. `stageCompleted`: the stage is closed.
+      enum:
+        - poolEmpty
+        - needsOthers
+        - allTaken
+        - onlySkipped
+        - updating
+        - searching
+        - limitReached
+        - notPublished
+        - stageCompleted
     EnoughReviewers:
       type: object
       description: Enough reviewers. This study has all the reviewers it needs.
@@ -7518,6 +12979,10 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        copyId:
+          type: string
+          format: uuid
+          description: The conflict copy that holds the answers of a Save, unless the draft does.
       examples:
         - type: urn:evidenced:problem:enough-reviewers
           title: Enough reviewers
@@ -7554,7 +13019,7 @@ components:
         - `targetMissing`: A reference question needs the unit question it points into.
         - `targetNotAllowed`: Only a reference question points into a unit.
         - `cycle`: Going up from this question leads back to it.
-        - `tooDeep`: Too many questions hang one under the other.
+        - `tooDeep`: The limit is 10 levels of nested questions.
         - `unknownQuestion`: This question is not in the form.
         - `wrongPath`: The answer's place is not one where this question is asked.
         - `malformedElement`: The id of an instance is a UUID in lower case.
@@ -7576,6 +13041,16 @@ components:
         - `notApplicable`: This question is not asked here, because of the answer it hangs under; withdraw this answer.
         - `belowMin`: The answer is smaller than the question allows.
         - `aboveMax`: The answer is larger than the question allows.
+        - `reviewerCount`: The majority mode needs a number of reviewers, and no other mode takes one.
+        - `reasonRequired`: This profile requires a reason for an exclusion.
+        - `reasonNotAllowed`: Only an exclusion has a reason.
+        - `unknownReason`: The profile does not offer this reason here.
+        - `unknownProfileVersion`: The profile has no such published version.
+        - `noConflict`: The votes on this study do not conflict.
+        - `noDependentForm`: This is not a stage with a form.
+        - `noSuchStudy`: This project has no such study.
+        - `notAReviewer`: This person is not a reviewer in this project.
+        - `countOrStudies`: Give either a count or a list of studies.
         - `blank`: A name is needed.
         - `empty`: There is nothing in it.
         - `outOfRange`: The number is not one that can stand here; a cap is at least the target.
@@ -7598,6 +13073,10 @@ components:
         - `unknownMember`: A study has no such member.
         - `setAndCleared`: This member is set and cleared in one request.
         - `heldByAnotherStudy`: Another study of the project holds this identifier.
+        - `ambiguousMatch`: Several studies share this identifier, and a title is needed to choose between them.
+        - `sharedIdentifier`: A study with a different title has the same identifier, so this record is a separate study.
+        - `tooManyHolders`: The limit of 2,000 studies that share one identifier is reached.
+        - `studyLocked`: A bulk update has locked this study, so it was not changed. Repeat this when the update has finished.
         - `customIdOfAnother`: Another study has this customId, and another DOI or PMID.
         - `notSettled`: This import is still running.
         - `nothingToUndo`: This import added nothing.
@@ -7618,11 +13097,18 @@ components:
         - `cellTooLarge`: A cell is larger than any may be; a quotation mark may be missing.
         - `strayQuote`: A quotation mark stands inside a cell without being doubled.
         - `unterminatedQuote`: A cell begins with a quotation mark and nothing ends it.
+        - `unreadableFile`: The file is damaged or in an unsupported format.
+        - `ambiguousSheet`: Choose one of the workbook's sheets.
+        - `noTitleColumn`: No column is known to hold the title, and this column of text would not be read. Rename it, or map it to title or to ignore.
+        - `secondHeader`: A second header with different columns starts here. Import each table as a file of its own.
+        - `recordTooLarge`: A row, line or entry has too many bytes.
         - `noRecord`: No line begins with "TY  - ": this is no RIS file.
         - `malformedYear`: This is not a year.
         - `fieldTooLong`: The text is longer than a study can hold.
         - `tooManyCells`: The row has more cells than there are column names; a cell may lack its quotation marks.
-        - `outsideRecord`: These lines belong to no record: "TY  - " is missing before them.
+        - `lostDigits`: The spreadsheet stored this identifier as a number and may have lost digits. Format the column as text.
+        - `malformedEntry`: This BibTeX entry has an unbalanced brace or quote, or is cut off.
+        - `outsideRecord`: These lines belong to no record: a start tag such as "TY  - " is missing before them.
         - `unterminatedRecord`: The file ends inside this record: "ER  - " is missing. It may be cut off.
       enum:
         - malformedId
@@ -7669,6 +13155,16 @@ components:
         - notApplicable
         - belowMin
         - aboveMax
+        - reviewerCount
+        - reasonRequired
+        - reasonNotAllowed
+        - unknownReason
+        - unknownProfileVersion
+        - noConflict
+        - noDependentForm
+        - noSuchStudy
+        - notAReviewer
+        - countOrStudies
         - blank
         - empty
         - outOfRange
@@ -7691,6 +13187,10 @@ components:
         - unknownMember
         - setAndCleared
         - heldByAnotherStudy
+        - ambiguousMatch
+        - sharedIdentifier
+        - tooManyHolders
+        - studyLocked
         - customIdOfAnother
         - notSettled
         - nothingToUndo
@@ -7711,12 +13211,68 @@ components:
         - cellTooLarge
         - strayQuote
         - unterminatedQuote
+        - unreadableFile
+        - ambiguousSheet
+        - noTitleColumn
+        - secondHeader
+        - recordTooLarge
         - noRecord
         - malformedYear
         - fieldTooLong
         - tooManyCells
+        - lostDigits
+        - malformedEntry
         - outsideRecord
         - unterminatedRecord
+    ExclusionReason:
+      type: object
+      description: A primary reason to exclude a study.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Unique in the profile.
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What people read.
+        subReasons:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/QuestionOption"
+          description: Offered once this reason is chosen.
+    ExclusionReasonInput:
+      type: object
+      description: A primary reason to exclude a study.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Unique in the profile.
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What people read.
+        subReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/QuestionOptionInput"
+          description: Offered once this reason is chosen.
+      additionalProperties: false
     ExportAnswer:
       type: object
       description: One answer of an exported session.
@@ -8033,7 +13589,7 @@ components:
     ExposureClass:
       type: string
       description: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`);
-        something (`informed`); it was not always said (`unknown`)."
+        something (`informed`); it was not always said, or their role let them read a colleague's answers (`unknown`)."
       enum:
         - independent
         - informed
@@ -8043,7 +13599,7 @@ components:
         - string
         - "null"
       description: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`);
-        something (`informed`); it was not always said (`unknown`)."
+        something (`informed`); it was not always said, or their role let them read a colleague's answers (`unknown`)."
       enum:
         - independent
         - informed
@@ -8076,6 +13632,25 @@ components:
           minimum: 0
           description: How many revisions of others are recorded of those that were named. One's own do not count, nor what is no
             revision of this study.
+    FenceLockNodeRequest:
+      type: object
+      description: The node that is stopped.
+      required:
+        - generation
+        - name
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: The staged generation.
+        name:
+          type: string
+          maxLength: 63
+          x-max-bytes: 63
+          description: The node's name.
+      additionalProperties: false
     Fenced:
       type: object
       description: A definition is changing. The form or the stage is being changed at this very moment.
@@ -8561,15 +14136,92 @@ components:
           format: int64
           minimum: 0
           description: Places the version changed. Left out when there are none, or when it was done to a draft.
+    ImportColumn:
+      type: object
+      description: A column or tag of the file.
+      required:
+        - column
+        - field
+      properties:
+        column:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name in the file.
+        field:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The study field it became, or `label`; null when it was not read.
+    ImportReport:
+      type: object
+      description: How a file was read.
+      required:
+        - format
+        - encoding
+        - columns
+        - warned
+        - filled
+      properties:
+        format:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The detected format.
+        encoding:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The encoding that was given or assumed.
+        columns:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ImportColumn"
+          description: The file's columns or tags.
+        warned:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows with warnings.
+        filled:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows that filled in empty fields of their study; 0 in a dry run.
+    ImportWarning:
+      type: object
+      description: A problem that did not prevent importing a row.
+      required:
+        - code
+        - sentence
+      properties:
+        code:
+          $ref: "#/components/schemas/ErrorCode"
+          description: The kind of problem.
+        column:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The column or tag.
+        sentence:
+          type: string
+          maxLength: 500
+          x-max-bytes: 500
+          description: An explanation for the user.
     IntegrityCheck:
       type: string
-      description: "What was looked at: published definitions (`formVersion`), stages and the forms they bind (`binding`),
-        studies and their identifiers (`identity`), what a study says of its sessions (`summary`), a session and its
-        newest version (`session`), its draft (`draft`), a version and the one before (`version`), the command that made
-        it (`ledger`), its answers (`pins`, `revision`, `head`), the order of it all (`stamp`), what reviewers were
-        shown (`exposure`), imports (`operation`)."
+      description: "What was looked at: index entries against records (`index`; such a finding skips the other checks),
+        published definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers
+        (`identity`), what a study says of its sessions (`summary`), a session and its newest version (`session`), its
+        draft (`draft`), a version and the one before (`version`), the command that made it (`ledger`), its answers
+        (`pins`, `revision`, `head`), the order of it all (`stamp`), what reviewers were shown (`exposure`), imports
+        (`operation`)."
       enum:
         - formVersion
+        - index
         - binding
         - identity
         - summary
@@ -8583,6 +14235,24 @@ components:
         - stamp
         - exposure
         - operation
+        - screening
+        - pool
+    LeaveClaimRequest:
+      type: object
+      description: The page that leaves.
+      properties:
+        pageId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: "Left out: all of the caller's pages."
+        suspend:
+          type:
+            - boolean
+            - "null"
+          description: After the last page, keep the claim for the stage's `suspendedGraceMinutes`.
+      additionalProperties: false
     LengthRequired:
       type: object
       description: Length required. A fault of the client, not of the person.
@@ -8627,10 +14297,322 @@ components:
         - type: urn:evidenced:problem:length-required
           title: Length required
           status: 411
-          detail: A body needs a Content-Length.
+          detail: A body needs a Content-Length or chunked encoding.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: LengthRequired
           retryable: false
+    LockHeld:
+      type: object
+      description: The study is locked. Another holder has the study's lock.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:lock-held
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: The outcome in a few words, the same every time.
+        status:
+          type: integer
+          const: 423
+          description: The HTTP status again.
+        detail:
+          type: string
+          description: A sentence to show to the person.
+        instance:
+          type: string
+          description: The request, for the operator's log.
+        outcome:
+          type: string
+          const: LockHeld
+          description: What happened. Decide by this.
+        retryable:
+          type: boolean
+          const: true
+          description: May the same request succeed later?
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:lock-held
+          title: The study is locked
+          status: 423
+          detail: Another holder has this study's lock.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: LockHeld
+          retryable: true
+    LockHomesView:
+      type: object
+      description: The home map and any change in progress.
+      required:
+        - nodes
+      properties:
+        active:
+          $ref: "#/components/schemas/LockMap"
+          description: The map in force.
+        digest:
+          type: string
+          format: uuid
+          description: The digest of the active map, which nodes compare.
+        staged:
+          $ref: "#/components/schemas/LockMap"
+          description: The next map. Cluster locks are unavailable while there is one.
+        nodes:
+          type: array
+          maxItems: 32
+          items:
+            $ref: "#/components/schemas/LockNode"
+          description: The nodes of both maps.
+    LockMap:
+      type: object
+      description: One generation of the home map.
+      required:
+        - generation
+        - homes
+        - delegationSeconds
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: One more than the generation before.
+        homes:
+          type: string
+          maxLength: 6000
+          x-max-bytes: 6000
+          description: Up to 16 nodes as `NAME=HOST:PORT`, separated by commas.
+        delegationSeconds:
+          type: integer
+          format: int64
+          minimum: 2
+          maximum: 600
+          description: The length of a delegation. It bounds leases, and the wait after a node fails.
+    LockMapInput:
+      type: object
+      description: One generation of the home map.
+      required:
+        - generation
+        - homes
+        - delegationSeconds
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: One more than the generation before.
+        homes:
+          type: string
+          maxLength: 6000
+          x-max-bytes: 6000
+          description: Up to 16 nodes as `NAME=HOST:PORT`, separated by commas.
+        delegationSeconds:
+          type: integer
+          format: int64
+          minimum: 2
+          maximum: 600
+          description: The length of a delegation. It bounds leases, and the wait after a node fails.
+      additionalProperties: false
+    LockNode:
+      type: object
+      description: A node of the active or the staged map.
+      required:
+        - name
+        - incarnation
+        - acknowledged
+        - fenced
+      properties:
+        name:
+          type: string
+          maxLength: 63
+          x-max-bytes: 63
+          description: The node's `lock-node` option.
+        incarnation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Identifies its latest process; 0 if none has started.
+        acknowledged:
+          type: boolean
+          description: That process has seen the staged map and stopped using the active one.
+        fenced:
+          type: boolean
+          description: The operator has attested that the process is stopped.
+    LockNotHeld:
+      type: object
+      description: The lock is not held. The token does not hold the study's lock. The request had no effect on the study.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+        - cause
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:lock-not-held
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: The outcome in a few words, the same every time.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status again.
+        detail:
+          type: string
+          description: A sentence to show to the person.
+        instance:
+          type: string
+          description: The request, for the operator's log.
+        outcome:
+          type: string
+          const: LockNotHeld
+          description: What happened. Decide by this.
+        retryable:
+          type: boolean
+          const: false
+          description: May the same request succeed later?
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+        cause:
+          type: string
+          enum:
+            - expired
+            - released
+            - revoked
+            - superseded
+            - unknown
+          description: Why the lock is not held.
+      examples:
+        - type: urn:evidenced:problem:lock-not-held
+          title: The lock is not held
+          status: 409
+          detail: This token does not hold the study's lock.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: LockNotHeld
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+          cause: expired
+    LockReceipt:
+      type: object
+      description: A lock and its remaining lease.
+      required:
+        - token
+        - leaseMs
+      properties:
+        token:
+          type: string
+          maxLength: 51
+          x-max-bytes: 51
+          description: The fencing token. A later holder's token is greater in string order.
+        leaseMs:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 600000
+          description: The lease that remained when the response was made; 0 after a release.
+    LockUnavailable:
+      type: object
+      description: Locking is unavailable. The cluster cannot decide who holds the lock, and does not fall back to a weaker one.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+        - cause
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:lock-unavailable
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: The outcome in a few words, the same every time.
+        status:
+          type: integer
+          const: 503
+          description: The HTTP status again.
+        detail:
+          type: string
+          description: A sentence to show to the person.
+        instance:
+          type: string
+          description: The request, for the operator's log.
+        outcome:
+          type: string
+          const: LockUnavailable
+          description: What happened. Decide by this.
+        retryable:
+          type: boolean
+          const: true
+          description: May the same request succeed later?
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+        cause:
+          type: string
+          enum:
+            - noHomeMap
+            - unreachable
+            - quarantine
+            - stopping
+            - notAcknowledged
+          description: What prevents a decision.
+      examples:
+        - type: urn:evidenced:problem:lock-unavailable
+          title: Locking is unavailable
+          status: 503
+          detail: The cluster cannot decide who holds this lock right now.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: LockUnavailable
+          retryable: true
+          cause: unreachable
+    LockView:
+      type: object
+      description: The state of a study's lock.
+      required:
+        - held
+      properties:
+        held:
+          type: boolean
+          description: Whether anyone holds the lock.
+        holderId:
+          type: string
+          format: uuid
+          description: The investigator who holds it.
+        token:
+          type: string
+          maxLength: 51
+          x-max-bytes: 51
+          description: The holder's token.
+        leaseMs:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 600000
+          description: The remaining lease.
+        home:
+          type: string
+          maxLength: 63
+          x-max-bytes: 63
+          description: In a cluster, the node that arbitrates this lock.
     Locked:
       type: object
       description: The study is being updated in bulk. An administrator is updating many studies at once, this one among them.
@@ -8885,6 +14867,50 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: MethodNotAllowed
           retryable: false
+    NextReceipt:
+      type: object
+      description: The claimed study, or why there is none.
+      required:
+        - commandId
+        - stamp
+        - study
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: When, in the order of everything written. A decimal number in a string.
+        study:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The study's id.
+        claim:
+          $ref: "#/components/schemas/ClaimView"
+          description: The caller's claim on it.
+        reason:
+          $ref: "#/components/schemas/EmptyReason"
+          description: Present when `study` is null.
+    NextRequest:
+      type: object
+      description: Options for choosing a study.
+      properties:
+        pageId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A random id of the browser tab, so that several tabs can share the claim.
+        includeSkipped:
+          type:
+            - boolean
+            - "null"
+          description: Also offer studies the caller skipped.
+      additionalProperties: false
     NotFound:
       type: object
       description: Not found. It is not there, or not for this person.
@@ -8983,6 +15009,74 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: NotImplemented
           retryable: false
+    OpenBatchReceipt:
+      type: object
+      description: What was opened.
+      required:
+        - commandId
+        - stamp
+        - planVersion
+        - studies
+        - more
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: When, in the order of everything written. A decimal number in a string.
+        planVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: For the next batch.
+        studies:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: The studies that were not open before.
+        more:
+          type: boolean
+          description: "The sample stopped at the scan limit: request the remainder."
+    OpenBatchRequest:
+      type: object
+      description: "The studies to open: a count or a list."
+      required:
+        - planVersion
+      properties:
+        planVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: As the pool ledger or the previous batch returned it; 0 at first.
+        count:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 1000
+          description: Open a random sample of this size.
+        studies:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: Open these studies.
+        reviewerId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Grant them to this reviewer only.
+      additionalProperties: false
     OperationCounts:
       type: object
       description: What became of the rows so far; of a dry run, what would.
@@ -9030,6 +15124,7 @@ components:
       enum:
         - import
         - importUndo
+        - poolFill
     OperationPage:
       type: object
       description: One page of operations.
@@ -9053,13 +15148,20 @@ components:
     OperationPhase:
       type: string
       description: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`:
-        adding studies; `undoing`: taking them away; `settled`: over."
+        adding studies; `undoing`: taking them away; `draining`: waiting for commands in flight; `verifying`: checking
+        that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and
+        still trying; `settled`: over."
       enum:
         - judging
         - applying
         - reporting
         - undoing
         - settled
+        - draining
+        - verifying
+        - sweeping
+        - rollingBack
+        - stalled
     OperationProgress:
       type: object
       description: Rows of the file, or studies that are taken away.
@@ -9077,6 +15179,23 @@ components:
           format: int64
           minimum: 0
           description: In all.
+    OperationResult:
+      type: object
+      description: What an operation other than an import has done so far.
+      required:
+        - changed
+        - deferred
+      properties:
+        changed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Records that its sweeps rewrote.
+        deferred:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Records that the latest pass had to skip, such as locked studies. They are tried again.
     OperationRowPage:
       type: object
       description: One page of rows.
@@ -9135,6 +15254,25 @@ components:
           maxLength: 500
           x-max-bytes: 500
           description: Why, to show to the person.
+        title:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The title.
+        warnings:
+          type: array
+          maxItems: 16
+          items:
+            $ref: "#/components/schemas/ImportWarning"
+          description: Problems that did not prevent importing the row.
+        filled:
+          type: array
+          maxItems: 32
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: The study's empty fields that this record filled in.
     OperationStatus:
       type: string
       description: "`running`, `succeeded`, or `refused`: nothing of it holds but what `stayed`."
@@ -9178,6 +15316,17 @@ components:
         progress:
           $ref: "#/components/schemas/OperationProgress"
           description: How far it is.
+        scopeId:
+          type: string
+          format: uuid
+          description: The form, profile or stage that it changes.
+        result:
+          $ref: "#/components/schemas/OperationResult"
+          description: Left out for imports.
+        cancelledBy:
+          type: string
+          format: uuid
+          description: Who asked to cancel it.
         requestedBy:
           type: string
           format: uuid
@@ -9205,6 +15354,9 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Where the file came from, as who imported it called it.
+        report:
+          $ref: "#/components/schemas/ImportReport"
+          description: How the file of an import was read.
         counts:
           $ref: "#/components/schemas/OperationCounts"
           description: What became of the rows so far.
@@ -9275,6 +15427,26 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: OutOfMemory
           retryable: true
+    OutcomePage:
+      type: object
+      description: One page of an outcome's history.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/OutcomeView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
     OutcomeUnknown:
       type: object
       description: Checking whether it landed. The service cannot say yet whether it was saved. It will not be saved twice.
@@ -9324,6 +15496,30 @@ components:
           outcome: OutcomeUnknown
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    OutcomeView:
+      type: object
+      description: One state of a screening outcome.
+      required:
+        - seq
+        - at
+        - outcome
+        - cause
+      properties:
+        seq:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Its position in the history.
+        at:
+          type: string
+          format: date-time
+          description: When it was done.
+        outcome:
+          $ref: "#/components/schemas/ScreeningOutcome"
+          description: The outcome from then on.
+        cause:
+          $ref: "#/components/schemas/DecisionViewOrNull"
+          description: "Null: a re-evaluation after the profile changed."
     PatchDraftRequest:
       type: object
       description: One autosave of what changed.
@@ -9443,10 +15639,74 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: PathTooLong
           retryable: false
+    PoolEventKind:
+      type: string
+      description: What an administrator did to a pool.
+      enum:
+        - batchOpened
+        - granted
+        - claimReleased
+    PoolEventPage:
+      type: object
+      description: One page of the pool ledger.
+      required:
+        - items
+        - next
+        - planVersion
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/PoolEventView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+        planVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of batches and grants so far. At 0 every study is open.
+    PoolEventView:
+      type: object
+      description: One entry of the pool ledger.
+      required:
+        - kind
+        - studies
+        - actorId
+        - at
+      properties:
+        kind:
+          $ref: "#/components/schemas/PoolEventKind"
+          description: What was done.
+        studies:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: The studies it applied to.
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        actorId:
+          type: string
+          format: uuid
+          description: The administrator.
+        at:
+          type: string
+          format: date-time
+          description: When it was done.
     PoolState:
       type: string
-      description: "Where a study stands in a stage's pool: nobody has saved (`untouched`), somebody has (`inProgress`), the
-        target is met (`ready`)."
+      description: "Where a study stands in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`),
+        some (`inProgress`), the target is met (`ready`)."
       enum:
         - untouched
         - inProgress
@@ -9590,6 +15850,186 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: PreconditionRequired
           retryable: false
+    PresenceView:
+      type: object
+      description: Who is on a study now.
+      required:
+        - others
+        - own
+      properties:
+        others:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Other reviewers with an unexpired claim.
+        own:
+          type: array
+          maxItems: 400
+          items:
+            $ref: "#/components/schemas/ClaimView"
+          description: The caller's unexpired claims.
+    ProfileDefinition:
+      type: object
+      description: The criteria and rules of a screening profile.
+      required:
+        - agreement
+      properties:
+        criteria:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The eligibility criteria, as plain text.
+        agreement:
+          $ref: "#/components/schemas/Agreement"
+          description: How votes become an outcome.
+        exclusionReasons:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ExclusionReason"
+          description: The reasons a reviewer can choose from.
+        reasonRequired:
+          type: boolean
+          description: Every exclusion must give a reason.
+    ProfileDefinitionInput:
+      type: object
+      description: The criteria and rules of a screening profile.
+      required:
+        - agreement
+      properties:
+        criteria:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The eligibility criteria, as plain text.
+        agreement:
+          $ref: "#/components/schemas/AgreementInput"
+          description: How votes become an outcome.
+        exclusionReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ExclusionReasonInput"
+          description: The reasons a reviewer can choose from.
+        reasonRequired:
+          type:
+            - boolean
+            - "null"
+          description: Every exclusion must give a reason.
+      additionalProperties: false
+    ProfileDefinitionOrNull:
+      type:
+        - object
+        - "null"
+      description: The criteria and rules of a screening profile.
+      required:
+        - agreement
+      properties:
+        criteria:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The eligibility criteria, as plain text.
+        agreement:
+          $ref: "#/components/schemas/Agreement"
+          description: How votes become an outcome.
+        exclusionReasons:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ExclusionReason"
+          description: The reasons a reviewer can choose from.
+        reasonRequired:
+          type: boolean
+          description: Every exclusion must give a reason.
+    ProfilePage:
+      type: object
+      description: One page of profiles.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ProfileView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+    ProfileVersionView:
+      type: object
+      description: One published definition of a profile.
+      required:
+        - id
+        - profileVersion
+        - publishedAt
+        - definition
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Its number.
+        publishedAt:
+          type: string
+          format: date-time
+          description: When it was published.
+        definition:
+          $ref: "#/components/schemas/ProfileDefinition"
+          description: The criteria and rules.
+    ProfileView:
+      type: object
+      description: A screening profile.
+      required:
+        - id
+        - name
+        - version
+        - publishedVersion
+        - definition
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What people call it.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Counted up with each change of the record.
+        publishedVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "0: not published yet."
+        publishedVersionId:
+          type: string
+          format: uuid
+          description: For GetProfileVersion.
+        definition:
+          $ref: "#/components/schemas/ProfileDefinitionOrNull"
+          description: The published definition.
+        draft:
+          $ref: "#/components/schemas/ProfileDefinition"
+          description: Unpublished changes; for administrators.
     ProjectPage:
       type: object
       description: One page of projects.
@@ -9667,6 +16107,55 @@ components:
           items:
             $ref: "#/components/schemas/Role"
           description: The caller's own.
+    PublicationInProgress:
+      type: object
+      description: A publication is running. A new version of this form is on its way.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:publication-in-progress
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: The outcome in a few words, the same every time.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status again.
+        detail:
+          type: string
+          description: A sentence to show to the person.
+        instance:
+          type: string
+          description: The request, for the operator's log.
+        outcome:
+          type: string
+          const: PublicationInProgress
+          description: What happened. Decide by this.
+        retryable:
+          type: boolean
+          const: true
+          description: May the same request succeed later?
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:publication-in-progress
+          title: A publication is running
+          status: 409
+          detail: A new version of this form is being published. Your draft is kept; please try again shortly.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: PublicationInProgress
+          retryable: true
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     PublicationReceipt:
       type: object
       description: The published version.
@@ -9715,6 +16204,18 @@ components:
           format: int64
           minimum: 1
           description: The form's `version` the publisher looked at.
+      additionalProperties: false
+    PublishProfileRequest:
+      type: object
+      description: Publishes a profile's draft.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The profile's `version`.
       additionalProperties: false
     PutDraftRequest:
       type: object
@@ -10107,6 +16608,10 @@ components:
           description: The `Idempotency-Key`, where one was sent.
         reason:
           $ref: "#/components/schemas/RefusalReason"
+        copyId:
+          type: string
+          format: uuid
+          description: The conflict copy that holds the answers of a Save, unless the draft does.
       examples:
         - type: urn:evidenced:problem:refused
           title: Not allowed
@@ -10117,6 +16622,29 @@ components:
           reason: permission
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    ReleaseClaimRequest:
+      type: object
+      description: Whose claim to release.
+      required:
+        - reviewerId
+      properties:
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+      additionalProperties: false
+    ReleaseLockRequest:
+      type: object
+      description: The lock to release.
+      required:
+        - token
+      properties:
+        token:
+          type: string
+          maxLength: 51
+          x-max-bytes: 51
+          description: The lock's token.
+      additionalProperties: false
     ReleasePlaceRequest:
       type: object
       description: Whose place is to be free again.
@@ -10127,6 +16655,26 @@ components:
           type: string
           format: uuid
           description: The `versionId` the changes were made from.
+      additionalProperties: false
+    RenewLockRequest:
+      type: object
+      description: The lock to renew.
+      required:
+        - token
+      properties:
+        token:
+          type: string
+          maxLength: 51
+          x-max-bytes: 51
+          description: The lock's token.
+        leaseMs:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 100
+          maximum: 600000
+          description: "The new lease, from now. Default: as first requested."
       additionalProperties: false
     RetryableConflict:
       type: object
@@ -10272,6 +16820,150 @@ components:
           description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
             is passed over. An empty list says that there were none.
       additionalProperties: false
+    ScreeningEntryView:
+      type: object
+      description: The screening of a study under one profile, as last stored.
+      required:
+        - profileId
+        - voteCount
+        - own
+      properties:
+        profileId:
+          type: string
+          format: uuid
+          description: The profile.
+        voteCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The votes that count.
+        own:
+          $ref: "#/components/schemas/VoteOrNull"
+          description: The caller's vote.
+        outcome:
+          $ref: "#/components/schemas/ScreeningOutcome"
+          description: For administrators and reconcilers.
+    ScreeningOutcome:
+      type: object
+      description: The collective result of the votes that count.
+      required:
+        - profileVersion
+        - candidateResult
+        - finalResult
+        - includes
+        - excludes
+        - needed
+        - inputs
+      properties:
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version it was evaluated under.
+        candidateResult:
+          $ref: "#/components/schemas/ScreeningResult"
+          description: What the votes alone give.
+        finalResult:
+          $ref: "#/components/schemas/ScreeningResult"
+          description: The result after adjudication. Dependent stages use this.
+        includes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Votes to include.
+        excludes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Votes to exclude.
+        needed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Votes the agreement mode needs in all.
+        inputs:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: The ids of the votes, sorted.
+        adjudicationId:
+          type: string
+          format: uuid
+          description: The adjudication that applies to these votes.
+    ScreeningPage:
+      type: object
+      description: One page of conflicts.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ScreeningView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+    ScreeningResult:
+      type: string
+      description: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide."
+      enum:
+        - Pending
+        - Included
+        - Excluded
+        - Conflict
+    ScreeningView:
+      type: object
+      description: The screening of a study under one profile.
+      required:
+        - studyId
+        - title
+        - voteCount
+        - updating
+        - own
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        voteCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The votes that count.
+        updating:
+          type: boolean
+          description: The stored outcome is being re-evaluated; the one shown is already current.
+        own:
+          $ref: "#/components/schemas/DecisionViewOrNull"
+          description: The caller's vote.
+        outcome:
+          $ref: "#/components/schemas/ScreeningOutcome"
+          description: For administrators and reconcilers.
+        votes:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/DecisionView"
+          description: Shown with `outcome`.
+        adjudication:
+          $ref: "#/components/schemas/DecisionView"
+          description: The latest one. It applies only if `outcome.adjudicationId` names it.
     SessionChangesView:
       type: object
       description: What one version changed.
@@ -10698,6 +17390,12 @@ components:
           outcome: SizeLimitExceeded
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    SlotKind:
+      type: string
+      description: What a claim holds a slot of.
+      enum:
+        - formSlot
+        - profileSlot
     StageCompleted:
       type: object
       description: The stage is completed. This stage is closed. What was typed is kept.
@@ -10738,6 +17436,10 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        copyId:
+          type: string
+          format: uuid
+          description: The conflict copy that holds the answers of a Save, unless the draft does.
       examples:
         - type: urn:evidenced:problem:stage-completed
           title: The stage is completed
@@ -10826,6 +17528,20 @@ components:
           format: int64
           minimum: 0
           description: Kept for a later version, without effect yet. 120 unless given.
+        profileId:
+          type: string
+          format: uuid
+          description: The screening profile that reviewers decide by here.
+        requiresInclude:
+          type: string
+          format: uuid
+          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+        maxUnfinishedStudies:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 1000
+          description: "How many unfinished studies one reviewer may hold in the stage. 0 or left out: no limit."
     StaleAnswer:
       type: object
       description: One answer that was changed elsewhere.
@@ -11018,6 +17734,11 @@ components:
           type: string
           enum:
             - session
+            - decision
+            - votes
+            - profile
+            - profileVersion
+            - batchPlan
             - answers
             - formVersion
             - draft
@@ -11095,6 +17816,59 @@ components:
         - pinnedOlderCounted
         - pinnedOlderNotCounted
         - notApplicable
+    StepLocked:
+      type: object
+      description: Not open yet. This study is not so far yet.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:step-locked
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: The outcome in a few words, the same every time.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status again.
+        detail:
+          type: string
+          description: A sentence to show to the person.
+        instance:
+          type: string
+          description: The request, for the operator's log.
+        outcome:
+          type: string
+          const: StepLocked
+          description: What happened. Decide by this.
+        retryable:
+          type: boolean
+          const: false
+          description: May the same request succeed later?
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+        copyId:
+          type: string
+          format: uuid
+          description: The conflict copy that holds the answers of a Save, unless the draft does.
+      examples:
+        - type: urn:evidenced:problem:step-locked
+          title: Not open yet
+          status: 409
+          detail: This study has not passed the step this one depends on.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: StepLocked
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     StoreCorrupt:
       type: object
       description: A stored record cannot be read. A record is damaged. Nothing was changed.
@@ -11313,6 +18087,86 @@ components:
       description: One study as a source lists it. A title or an identifier is needed.
       properties:
         title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        abstract:
+          type: string
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: The abstract.
+        authors:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text, as the source gives it.
+        year:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 9999
+          description: Of publication.
+        journal:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where it appeared.
+        customId:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The project's own identifier, unique in it.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The DOI, normalised in what is read, in any of its spellings in what is sent.
+        pmid:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The PubMed id.
+        openAlexId:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The OpenAlex id.
+        url:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Where it can be found.
+        pdfRelativePath:
+          type: string
+          maxLength: 1000
+          x-max-bytes: 1000
+          description: Where the full text lies, relative to the project's library.
+        volume:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's volume.
+        issue:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's issue.
+        pages:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The page range or article number.
+        keywords:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Keywords, separated by semicolons.
+    StudyRowInput:
+      type: object
+      description: One study as a source lists it. A title or an identifier is needed.
+      properties:
+        title:
           type:
             - string
             - "null"
@@ -11390,6 +18244,34 @@ components:
           maxLength: 1000
           x-max-bytes: 1000
           description: Where the full text lies, relative to the project's library.
+        volume:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's volume.
+        issue:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's issue.
+        pages:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The page range or article number.
+        keywords:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Keywords, separated by semicolons.
       additionalProperties: false
     StudyView:
       type: object
@@ -11473,6 +18355,26 @@ components:
           maxLength: 1000
           x-max-bytes: 1000
           description: Where the full text lies, relative to the project's library.
+        volume:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's volume.
+        issue:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's issue.
+        pages:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The page range or article number.
+        keywords:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Keywords, separated by semicolons.
         labels:
           type: array
           maxItems: 50
@@ -11490,6 +18392,15 @@ components:
           items:
             $ref: "#/components/schemas/FormEntryView"
           description: One entry for each form somebody worked on.
+        screening:
+          type: array
+          maxItems: 64
+          items:
+            $ref: "#/components/schemas/ScreeningEntryView"
+          description: One entry for each profile under which somebody has voted.
+        presence:
+          $ref: "#/components/schemas/PresenceView"
+          description: Who is on the study now. Left out when nobody is.
     TakeOverDraftRequest:
       type: object
       description: Which tab takes over, and what it saw.
@@ -11733,6 +18644,9 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        skippable:
+          type: boolean
+          description: "Of a file: only some records are refused, and `skipRefused` would import the others."
         errorCount:
           type: integer
           minimum: 1
@@ -11763,6 +18677,12 @@ components:
               rule: required
               expected: null
               found: null
+    Verdict:
+      type: string
+      description: A screening decision.
+      enum:
+        - include
+        - exclude
     VerificationLine:
       type: object
       description: A finding, or, the last line, the summary.
@@ -11874,6 +18794,38 @@ components:
         - Fix
         - Withdraw
         - Upgrade
+    VoteOrNull:
+      type:
+        - object
+        - "null"
+      description: A reviewer's current decision.
+      required:
+        - reviewerId
+        - decisionId
+        - decision
+        - profileVersion
+      properties:
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        decisionId:
+          type: string
+          format: uuid
+          description: The `baseDecision` of a correction.
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version it was made under.
     WithdrawRequest:
       type: object
       description: Which version is withdrawn.
@@ -11904,6 +18856,73 @@ components:
           description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
             is passed over. An empty list says that there were none.
       additionalProperties: false
+    WorkPage:
+      type: object
+      description: One page of the caller's work.
+      required:
+        - items
+        - next
+        - claims
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/WorkView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+        claims:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ClaimedStudyView"
+          description: The studies the caller has claimed; on the first page only.
+    WorkView:
+      type: object
+      description: One of the caller's sessions that needs attention.
+      required:
+        - studyId
+        - title
+        - formId
+        - stageId
+        - state
+        - hasDraft
+        - needsUpdating
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        formId:
+          type: string
+          format: uuid
+          description: The form's id.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage it was last worked on through.
+        state:
+          $ref: "#/components/schemas/SessionState"
+          description: Where the work stands.
+        hasDraft:
+          type: boolean
+          description: It has unsaved answers.
+        needsUpdating:
+          type: boolean
+          description: A publication requires it to be updated.
   parameters:
     Copy:
       name: copy
@@ -12003,6 +19022,12 @@ components:
         minimum: 1
         maximum: 500
         default: 100
+    LockToken:
+      name: Lock-Token
+      in: header
+      schema:
+        type: string
+      description: Commit only while this token holds the study's lock; otherwise `LockNotHeld`.
     Operation:
       name: operation
       in: path
@@ -12032,6 +19057,14 @@ components:
       description: "`wait=N`: the answer may take up to N seconds (at most 30), and is that of the finished work when it is
         done by then. Anything else is ignored."
       example: wait=10
+    Profile:
+      name: profile
+      in: path
+      required: true
+      description: The screening profile's id.
+      schema:
+        type: string
+        format: uuid
     Project:
       name: project
       in: path
@@ -12071,12 +19104,13 @@ components:
     Spreadsheet:
       name: spreadsheet
       in: query
-      description: "`safe`: a cell that a spreadsheet would take for a formula is marked as text, with an apostrophe in front.
-        The file then no longer holds the answers as they were typed."
+      description: "`safe`, the default, puts an apostrophe before text that a spreadsheet would run as a formula. `raw`
+        writes all text unchanged."
       schema:
         type: string
         enum:
           - safe
+          - raw
     Stage:
       name: stage
       in: path
@@ -12122,6 +19156,17 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Busy"
+    LockHeld:
+      description: The study is locked.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/LockHeld"
     Malformed:
       description: The request is malformed.
       headers:
