@@ -1,0 +1,45 @@
+/*
+ * Notices. Call these in a command's derive step: they need no reads and commit with the command.
+ *
+ * An occurrence is a kind, subject and study in one command. Each recipient gets one inbox item per occurrence.
+ * The caller gets none, except about an operation.
+ */
+#ifndef EVIDENCED_EFFECTS_NOTICE_H
+#define EVIDENCED_EFFECTS_NOTICE_H
+
+#include "evidenced/runtime/call.h"
+
+enum { EVD_INLINE_RECIPIENTS = 200 };
+
+struct evd_notice {
+    enum evd_notice_kind kind;
+    evd_uuid subject, study; /* either may be nil */
+};
+
+/** Notify one person; nil is nobody. */
+void evd_notify(struct evd_call *call, struct evd_notice notice, evd_uuid person);
+
+/** Up to EVD_INLINE_RECIPIENTS items are written in the commit; a longer list is left to the dispatcher. */
+void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd_uuids people);
+
+/** Notify every member who has the capability when the dispatcher reaches them. */
+void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum evd_capability capability);
+
+/** Notify the operation's requester if it is still running at its time limit. */
+void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *operation);
+
+/** Earlier notices about the subject need no more action. Only the first resolution of a subject counts. */
+void evd_notices_resolve(struct evd_call *call, evd_uuid subject);
+
+evd_uuid evd_inbox_item_id(const struct evd_notice_content *content, evd_uuid recipient);
+
+/** Insert the recipient's item unless it exists. */
+void evd_inbox_item_write(struct evd_call *call, struct evd_notice_content *content, evd_uuid recipient);
+
+/** `resolution` is the subject's, or NULL. */
+static inline bool evd_notice_is_resolved(const struct evd_notice_content *content,
+                                          const struct evd_notice_resolution *resolution) {
+    return resolution != NULL && content->caused < resolution->base.stamp;
+}
+
+#endif

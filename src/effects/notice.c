@@ -1,0 +1,100 @@
+#include "evidenced/effects/notice.h"
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/runtime/writes.h"
+
+/* A commit may name each key only once. */
+static bool is_first_use(struct evd_call *call, evd_uuid id) {
+    if (call->effects.written == NULL) {
+        call->effects.written = EVD_NEW(evd_call_arena(call), struct evd_uuid_map);
+        evd_uuid_map_init(call->effects.written, evd_call_arena(call), EVD_INLINE_RECIPIENTS);
+    }
+    if (evd_uuid_map_get(call->effects.written, id) != NULL) return false;
+    evd_uuid_map_put(call->effects.written, id, call);
+    return true;
+}
+
+static struct evd_intent intent_of(struct evd_call *call, struct evd_notice notice) {
+    struct evd_notice_content *content = EVD_NEW(evd_call_arena(call), struct evd_notice_content);
+    evd_uuid cause = evd_made_id("cause", call->ids.project, call->command_id,
+                                 evd_command_is_ledgered(call->command) ? 0 : (uint64_t)call->stamp);
+    const struct evd_text parts[] = {evd_name_text(&evd_names_notice_kind, evd_name_of(notice.kind)),
+                                     evd_uuid_part(&notice.subject), evd_uuid_part(&notice.study),
+                                     evd_uuid_part(&cause)};
+    *content = (struct evd_notice_content){.kind = evd_name_of(notice.kind),
+                                           .subject = notice.subject,
+                                           .study = notice.study,
+                                           .occurrence = evd_uuid_derive("notice", parts, sizeof parts / sizeof *parts),
+                                           .caused = call->stamp};
+    return (struct evd_intent){.base.id = content->occurrence,
+                               .project = call->ids.project,
+                               .queue = evd_name_of(EVD_INTENT_FAN_OUT),
+                               .due_at = call->now_ms,
+                               .content = content};
+}
+
+evd_uuid evd_inbox_item_id(const struct evd_notice_content *content, evd_uuid recipient) {
+    return evd_made_id("inboxItem", content->occurrence, recipient, 0);
+}
+
+void evd_inbox_item_write(struct evd_call *call, struct evd_notice_content *content, evd_uuid recipient) {
+    struct evd_inbox_item item = {.base.id = evd_inbox_item_id(content, recipient),
+                                  .recipient = recipient,
+                                  .unread_by = recipient,
+                                  .at = call->now_ms,
+                                  .content = content};
+    EVD_INSERT_ONCE(call, inbox_item, &item);
+}
+
+void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd_uuids people) {
+    struct evd_intent intent = intent_of(call, notice);
+    evd_uuid batch[EVD_INLINE_RECIPIENTS];
+    for (size_t next = 0; next < people.count;) {
+        intent.recipients = (struct evd_uuids){batch, 0};
+        while (next < people.count && intent.recipients.count < EVD_INLINE_RECIPIENTS) {
+            evd_uuid person = people.items[next++];
+            if (evd_uuid_equal(person, call->caller) && notice.kind != EVD_NOTICE_OPERATION_FINISHED) continue;
+            if (evd_uuid_is_nil(person) || !is_first_use(call, evd_inbox_item_id(intent.content, person))) continue;
+            batch[intent.recipients.count++] = person;
+            if (people.count <= EVD_INLINE_RECIPIENTS) evd_inbox_item_write(call, intent.content, person);
+        }
+        if (intent.recipients.count == 0) return;
+        /* Inline items need the intent too: the dispatcher queues their mail. */
+        intent.base.id = evd_made_id("fanOut", intent.content->occurrence, batch[0], 0);
+        EVD_INSERT_ONCE(call, intent, &intent);
+    }
+}
+
+void evd_notify(struct evd_call *call, struct evd_notice notice, evd_uuid person) {
+    evd_notify_each(call, notice, (struct evd_uuids){&person, 1});
+}
+
+void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum evd_capability capability) {
+    struct evd_intent intent = intent_of(call, notice);
+    intent.base.id = evd_made_id("fanOut", intent.content->occurrence, evd_uuid_nil(), capability);
+    intent.except = call->caller;
+    /* Role names are stable across versions; capability numbers are not. */
+    for (size_t i = 0; i < evd_names_role.count; i++) {
+        if (evd_names_role.names[i] == NULL) continue;
+        struct evd_text role = evd_text_from(evd_names_role.names[i]);
+        if (evd_authority_has(&(struct evd_membership){.roles = {&role, 1}}, capability))
+            EVD_LIST_PUT(evd_call_arena(call), intent.roles, NULL, &role);
+    }
+    if (is_first_use(call, intent.base.id)) EVD_INSERT_ONCE(call, intent, &intent);
+}
+
+void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *operation) {
+    struct evd_intent intent =
+        intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_STALLED, .subject = operation->base.id});
+    evd_uuid requester = operation->requested_by;
+    intent.recipients = (struct evd_uuids){&requester, 1};
+    intent.due_at = operation->stalls_at;
+    EVD_INSERT_ONCE(call, intent, &intent);
+}
+
+void evd_notices_resolve(struct evd_call *call, evd_uuid subject) {
+    struct evd_notice_resolution resolution = {.base.id = subject, .at = call->now_ms};
+    if (is_first_use(call, subject)) EVD_INSERT_ONCE(call, notice_resolution, &resolution);
+}
