@@ -239,7 +239,9 @@ static bool came_first(enum evd_store_status status) {
 /* Derives and commits; true when another commit came first. */
 static bool take_effect(struct evd_call *call) {
     if (!begin_writing(call)) return false;
+    call->effects = (struct evd_call_effects){0};
     call->command->derive(call);
+    if (call->effects.flush != NULL) call->effects.flush(call);
     if (is_ledgered(call) && !call->parts.more) write_ledger(call);
     enum evd_store_status status = commit_checked(call);
     call->outcome = outcome_of_store(status);

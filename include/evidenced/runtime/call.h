@@ -83,6 +83,13 @@ struct evd_temporary_space {
     uint64_t free_bytes_floor;
 };
 
+/* What an attempt has collected for notices and statistics. */
+struct evd_call_effects {
+    struct evd_uuid_map *written;
+    struct evd_progress_batch *progress;
+    void (*flush)(struct evd_call *call); /* called after derive; may be NULL */
+};
+
 struct evd_call {
     /* What is asked: set before it is submitted. */
     const struct evd_command *command;
@@ -90,9 +97,11 @@ struct evd_call {
     struct evd_ids ids;
     evd_uuid caller, command_id;
     bool may_create_projects;
-    bool is_operator;   /* the control socket's; see struct evd_command */
-    bool is_background; /* a job or a hidden operation: passes no crash points */
-    bool approved;      /* runs as an approved change request, so a Completed stage does not refuse it */
+    bool is_operator;      /* the control socket's; see struct evd_command */
+    bool is_background;    /* a job or a hidden operation: passes no crash points */
+    bool approved;         /* runs as an approved change request, so a Completed stage does not refuse it */
+    bool sends_mail;       /* this and the next: only for a command that `uses_email` */
+    struct evd_text email; /* from the token; empty: it has no usable address */
     struct evd_text body;
     bool body_is_mapped;  /* from the spool: see evd_call_evict_body */
     enum evd_media media; /* of the body */
@@ -124,6 +133,7 @@ struct evd_call {
     enum evd_progress progress; /* of a view of an operation, set by derive */
     struct evd_stream stream;
     struct evd_parts parts;
+    struct evd_call_effects effects;
 
     /* The answer. */
     struct evd_outcome outcome;

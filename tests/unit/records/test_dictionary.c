@@ -44,12 +44,18 @@ static const struct {
     {61, "studyFingerprint"},
     {62, "stagedUpload"},
     {63, "citationBackfill"},
+    {91, "inboxItem"},
+    {92, "noticeResolution"},
+    {93, "pendingProgress"},
+    {94, "stageTotals"},
     {128, "openOperation"},
     {140, "knownProject"},
     {141, "ownProject"},
     {142, "service"},
     {143, "instance"},
     {157, "lockHomes"},
+    {167, "intent"},
+    {168, "mailAddress"},
 };
 
 /* The same of indexes. */
@@ -86,6 +92,10 @@ static const struct {
     {30, EVD_IN_FORM_SESSION, {"authorId", "state", "formId"}},
     {60, EVD_IN_CITATION, {"studyId", "addedAt", "place"}},
     {61, EVD_IN_STAGED_UPLOAD, {"updatedAt"}},
+    {91, EVD_IN_INBOX_ITEM, {"recipientId", "at"}},
+    {92, EVD_IN_INBOX_ITEM, {"unreadBy", "at"}},
+    {93, EVD_IN_PENDING_PROGRESS, {"stamp"}},
+    {94, EVD_IN_INTENT, {"queue", "dueAt"}},
 };
 
 enum {
