@@ -17,6 +17,15 @@ enum evd_standing evd_standing_of(enum evd_session_state state, int64_t pinned_s
     return completed == EVD_NOT_COUNTED ? EVD_STANDING_PINNED_OLDER_NOT_COUNTED : EVD_STANDING_NEEDS_UPDATING;
 }
 
+int64_t evd_oldest_counted_seq(const struct evd_version_policy *policies, size_t count) {
+    int64_t oldest = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (policies[i].overrides_earlier) oldest = 0;
+        if (policies[i].completed.value != EVD_KEEP_COUNTED) oldest = policies[i].seq;
+    }
+    return oldest;
+}
+
 bool evd_standing_qualifies(enum evd_standing standing) {
     return standing == EVD_STANDING_QUALIFYING || standing == EVD_STANDING_PINNED_OLDER_COUNTED;
 }

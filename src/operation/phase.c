@@ -41,6 +41,8 @@ const struct evd_operation *evd_operation_begin(struct evd_call *call, const str
         .generation = 1,
         .row_count = start.total,
         .scope = start.scope,
+        .result = start.result,
+        .dry_run = start.dry_run,
         .stalls_at = call->now_ms + (plan->time_limit_ms > 0 ? plan->time_limit_ms : EVD_OPERATION_TIME_LIMIT_MS),
         .state = encode_state(call, plan, start.state)};
     if (!start.hidden) {

@@ -69,7 +69,7 @@ static bool plan_step(struct evd_running *running) {
 
 void evd_running_begin(struct evd_running *running) {
     struct evd_driven *driven = &running->driven;
-    running->step = (struct evd_step){.driven = driven, .after = driven->stand};
+    running->step = (struct evd_step){.driven = driven, .retries = running->hand.pauses, .after = driven->stand};
     switch (running->need) {
     case EVD_RUNNING_NEEDS_TAKE_OVER:
         running->step.command = &evd_command_take_over_operation;

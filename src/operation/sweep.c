@@ -33,7 +33,8 @@ static struct evd_value value_of(const struct evd_field *field, const struct evd
 void evd_sweep_read(struct evd_call *call, struct evd_phase_step *step, struct evd_scan scan) {
     const struct evd_sweep_cursor *cursor = step->operation->cursor;
     struct evd_value after[EVD_STORE_INDEX_PATHS] = {0};
-    scan.limit >>= call->attempts_charged < MOST_HALVINGS ? call->attempts_charged : MOST_HALVINGS;
+    unsigned failures = call->attempts_charged + evd_step_of(call)->retries;
+    scan.limit >>= failures < MOST_HALVINGS ? failures : MOST_HALVINGS;
     if (scan.limit == 0) scan.limit = 1;
     step->scan = scan;
     if (cursor != NULL && !evd_uuid_is_nil(cursor->after)) {

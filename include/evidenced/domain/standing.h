@@ -13,6 +13,9 @@
 enum evd_standing evd_standing_of(enum evd_session_state state, int64_t pinned_seq, int64_t published_seq,
                                   const struct evd_version_policy *policies, size_t count);
 
+/** The oldest version whose completed work still counts under these policies; 0 when all versions do. */
+int64_t evd_oldest_counted_seq(const struct evd_version_policy *policies, size_t count);
+
 /** Does it count towards the target? `needsUpdating` does not. */
 bool evd_standing_qualifies(enum evd_standing standing);
 

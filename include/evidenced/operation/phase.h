@@ -59,7 +59,9 @@ struct evd_operation_start {
     const void *state; /* of the plan's state type; copied */
     evd_uuid scope;    /* held until it settles; the caller has checked that no OPERATION_SCOPE exists. nil: none */
     int64_t total;     /* items to process, when known */
-    bool hidden;       /* maintenance: not listed, and run on nobody's behalf */
+    struct evd_operation_result *result; /* what is known at the start, or NULL; borrowed for the attempt */
+    bool dry_run;
+    bool hidden; /* maintenance: not listed, and run on nobody's behalf */
 };
 
 /** Insert an operation, at most one per call; the driver starts it after the commit. Returns the record. */
@@ -68,7 +70,7 @@ const struct evd_operation *evd_operation_begin(struct evd_call *call, const str
 
 /**
  * Read the batch after the operation's cursor into step->records. The index paths after scan.equal are top-level ids,
- * numbers or times that the sweep does not change. The batch shrinks when the step keeps losing races.
+ * numbers or times that the sweep does not change. The batch shrinks when the step keeps losing races or failing.
  */
 void evd_sweep_read(struct evd_call *call, struct evd_phase_step *step, struct evd_scan scan);
 

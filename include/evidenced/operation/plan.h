@@ -43,6 +43,7 @@ struct evd_step {
     const struct evd_command *command;
     const char *name; /* with `number` the step's identity within the operation */
     uint64_t number, batch;
+    unsigned retries; /* how often it was refused with a retryable outcome */
     int64_t pause_ms; /* set by derive: wait this long before the next step */
     struct evd_driven *driven;
     struct evd_operation_stand after; /* set by derive: where the operation stands when the step has taken effect */

@@ -1,8 +1,7 @@
 /*
- * Forms: made with a draft definition, then published once. Later publications need fences that do not exist yet, and
- * nothing changes a draft yet: so its rules are checked before there is a form that could never be mended.
+ * Creating a form and editing its draft. A stored draft is always a valid definition.
  */
-#include "commands/support.h"
+#include "commands/publication/definition.h"
 #include "evidenced/domain/definition.h"
 #include "evidenced/records/keys.h"
 
@@ -52,75 +51,49 @@ const struct evd_command evd_command_create_form = {
     .derive = create_derive,
 };
 
-/* Publish the draft definition as the form's first version. */
-struct publish {
+struct edit {
     const struct evd_form *form;
     const struct evd_form_draft *draft;
 };
 
-static void publish_read(struct evd_call *call) {
-    struct publish *state = EVD_CALL_STATE(call, publish);
+static void edit_read(struct evd_call *call) {
+    struct edit *state = EVD_CALL_STATE(call, edit);
     EVD_WANT(call, FORM, call->ids.form, &state->form);
     EVD_WANT(call, FORM_DRAFT, call->ids.form, &state->draft);
-    evd_reader_fetch(call);
 }
 
-static struct evd_outcome publish_refuse(struct evd_call *call) {
-    const struct evd_publish_form_request *request = call->request;
-    struct publish *state = call->state;
-    const struct evd_form *form = state->form;
-    if (form == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    if (form->fence != NULL) return evd_outcome_of(EVD_FENCED);
-    if (form->published_seq > 0)
-        return evd_refused(EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("A second publication is not available yet."));
-    if (form->base.version != request->base_version)
-        return (struct evd_outcome){
-            .code = EVD_STALE_BASE,
-            .members = evd_text_print(evd_call_arena(call), "\"base\":\"form\",\"declared\":%lld,\"current\":%lld",
-                                      (long long)request->base_version, (long long)form->base.version)};
+static struct evd_outcome edit_refuse(struct evd_call *call) {
+    const struct evd_edit_form_request *request = call->request;
+    const struct edit *state = call->state;
+    if (state->form == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (state->draft == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    if (form->bound_stages.count == 0) return evd_invalid(call, "", EVD_ERROR_NO_STAGE);
-    return refuse_definition(call, state->draft->questions.items, state->draft->questions.count);
+    /* Fences, previews and bindings also move the head's version. Only another edit is a conflict. */
+    if (request->base_version < state->form->edited_in || request->base_version > state->form->base.version)
+        return evd_stale_number(call, "form", request->base_version, state->form->base.version);
+    return refuse_definition(call, request->questions.items, request->questions.count);
 }
 
-static void publish_derive(struct evd_call *call) {
-    const struct publish *state = call->state;
+static void edit_derive(struct evd_call *call) {
+    const struct evd_edit_form_request *request = call->request;
+    const struct edit *state = call->state;
     struct evd_form *form = EVD_CHANGE(call, form, state->form);
-    struct evd_form_version *version = EVD_NEW(evd_call_arena(call), struct evd_form_version);
-    form->published_seq = 1;
-    version->base.id = evd_form_version_id(call->ids.project, form->base.id, form->published_seq);
-    version->form = form->base.id;
-    version->seq = form->published_seq;
-    version->published_by = call->caller;
-    version->published_at = call->now_ms;
-    version->questions.items = state->draft->questions.items;
-    version->questions.count = state->draft->questions.count;
-    struct evd_sha256 *digest = EVD_NEW(evd_call_arena(call), struct evd_sha256);
-    *digest = evd_definition_digest(version->questions.items, version->questions.count, evd_call_arena(call));
-    version->digest = (struct evd_text){(const char *)digest->bytes, sizeof digest->bytes};
-    EVD_INSERT_RECORD(call, form_version, version);
-    EVD_REPLACE_RECORD(call, form, form);
-    struct evd_publication_receipt receipt = {.command_id = call->command_id,
-                                              .stamp = call->stamp,
-                                              .form = form->base.id,
-                                              .id = version->base.id,
-                                              .seq = version->seq,
-                                              .version = form->base.version};
-    evd_call_receipt(call, &evd_type_publication_receipt, &receipt);
+    struct evd_form_draft *draft = EVD_CHANGE(call, form_draft, state->draft);
+    draft->questions.items = request->questions.items;
+    draft->questions.count = request->questions.count;
+    form->edited_in = form->base.version + 1;
+    if (!request->dry_run) {
+        EVD_REPLACE_RECORD(call, form, form);
+        EVD_REPLACE_RECORD(call, form_draft, draft);
+    }
+    evd_receipt_of_record(call, &form->base);
 }
 
-const struct evd_command evd_command_publish_form = {
-    .name = "PublishForm",
-    .method = EVD_COMMAND_POST,
-    .path = "/v1/projects/{project}/forms/{form}/publications",
-    .needs = EVD_CAN_ADMINISTER,
-    .commit = EVD_COMMIT_TXN,
-    .scope = EVD_WRITES_DEFINITIONS,
-    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
-    .request = &evd_type_publish_form_request,
-    .answer = &evd_type_publication_receipt,
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_VALIDATION_FAILED),
-    .read = publish_read,
-    .refuse = publish_refuse,
-    .derive = publish_derive,
+const struct evd_command evd_command_edit_form = {
+    EVD_ADMIN_POST("EditForm", "/forms/{form}/draft", record_receipt),
+    .body_limit_bytes = EVD_LIMIT_STUDY_BATCH_BODY_BYTES,
+    .request = &evd_type_edit_form_request,
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_VALIDATION_FAILED),
+    .read = edit_read,
+    .refuse = edit_refuse,
+    .derive = edit_derive,
 };

@@ -43,6 +43,11 @@ types:
     members:
       changed: Records that its sweeps rewrote.
       deferred: Records that the latest pass had to skip, such as locked studies. They are tried again.
+      impact: "Publication and preview: the work on earlier versions."
+      baseVersion: "Preview: the `baseVersion` to publish with."
+      blockers: "Stage completion: the first 100 pieces of unfinished work."
+      blockerCount: "Stage completion: how many there are in all. Left out: none."
+      belowTarget: "Stage completion: studies that still need reviewers. They do not block it."
   operation_counts:
     description: What became of the rows so far; of a dry run, what would.
     members: {rows: Rows of the file.}

@@ -3,8 +3,8 @@ operations:
     tag: Stages
     summary: Create a stage
     description: |
-      With its first settings. A stage that shows a form is made before the form is published; afterwards binding it is
-      `Refused` (`notYetAvailable`). Several stages may show one form: the work on it is shared.
+      With its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
+      a `reevaluation` operation.
     request: {name: Extraction, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 1}
   ListStages:
@@ -17,6 +17,31 @@ operations:
     summary: Read a stage
     description: With the settings in force.
     response: {id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, name: Extraction, version: 1, status: Active, settingsVersion: 1, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, sessionTimeoutMinutes: 120, suspendedGraceMinutes: 120}
+  PublishStageSettings:
+    tag: Stages
+    summary: Change a stage's settings
+    description: |
+      Publishes the next version of the settings; members that are left out keep their values. Commands in the stage are
+      `Fenced` until those in flight have ended. The operation then re-evaluates the studies and releases the claims that
+      can no longer lead to a Save. Saved work and drafts are kept.
+    request: {baseVersion: 7, capacity: {target: 3}}
+    response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: reevaluation, status: running, phase: draining, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  CompleteStage:
+    tag: Stages
+    summary: Complete a stage
+    description: |
+      The stage is `Completing`, and its commands are `Fenced`, while the operation looks for unfinished work. If it finds
+      none, the stage becomes `Completed`. Otherwise the stage is `Active` again, and the operation ends with the refusal
+      `NotReady` and `result.blockers`.
+    request: {dryRun: true}
+    response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: stageCompletion, status: running, phase: draining, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  ReopenStage:
+    tag: Stages
+    summary: Reopen a completed stage
+    description: |
+      Makes it `Active` again and records the reason in the audit trail.
+    request: {reason: The search was updated.}
+    response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, version: 4}
 
 members:
   requiresInclude: A screening profile. The stage holds only the studies whose final outcome under it is Included.
@@ -25,9 +50,28 @@ members:
 types:
   create_stage_request:
     description: A stage and its first settings.
-    members: {formId: "The form reviewers fill in here, not published yet. Left out: none.", profileId: The screening profile that reviewers decide by here.}
+    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here.}
   stage_page:
     description: One page of stages.
   stage_view:
     description: A stage with the settings in force.
     members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here.}
+  stage_settings_request:
+    description: "The settings to change."
+    members:
+      baseVersion: "The stage's `settingsVersion` that the administrator looked at."
+      formId: "The form to bind."
+      profileId: "The screening profile to bind."
+      maxUnfinishedStudies: "How many unfinished studies one reviewer may hold."
+      capacity: "The bound form's new target and cap, in every stage that binds it."
+      clear: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."
+      force: "Confirms a lower target or cap, which can cost reviewers their claims."
+  complete_stage_request:
+    description: "How to complete it."
+    members:
+      dryRun: "Only report whether it is ready. The stage is not fenced."
+      force: "Complete it despite blockers. They are still reported, and claims are released."
+  reason_request:
+    description: "Why it is done."
+    members:
+      reason: "For the audit trail."

@@ -1,86 +1,221 @@
 /*
- * Stages: made with their first settings, which may bind a form that is not published yet.
+ * A stage's settings: the first version, written with the stage, and later ones.
  */
-#include "commands/support.h"
+#include "commands/publication/definition.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 enum { DEFAULT_TIMEOUT_MINUTES = 120, DEFAULT_GRACE_MINUTES = 120 };
 
-struct create_stage {
-    const struct evd_form *form;
+struct settings_change {
+    const struct evd_workflow *workflow;
+    const struct evd_stage_rules *old; /* NULL for a new stage */
+    struct evd_settings_version settings;
+    const struct evd_form *form; /* these three: what the new settings name */
+    const struct evd_profile *profile, *required;
+    bool clears_unknown_member;
 };
 
-static void create_read(struct evd_call *call) {
-    const struct evd_create_stage_request *request = call->request;
-    struct create_stage *state = EVD_CALL_STATE(call, create_stage);
-    EVD_WANT(call, FORM, request->form, &state->form);
+static void want_bindings(struct evd_call *call, struct settings_change *change) {
+    EVD_WANT(call, FORM, change->settings.form, &change->form);
+    EVD_WANT(call, PROFILE, change->settings.profile, &change->profile);
+    EVD_WANT(call, PROFILE, change->settings.requires_include, &change->required);
     evd_reader_fetch(call);
 }
 
-static struct evd_outcome create_refuse(struct evd_call *call) {
-    const struct evd_create_stage_request *request = call->request;
-    const struct evd_form *form = ((struct create_stage *)call->state)->form;
-    bool binds = !evd_uuid_is_nil(request->form);
-    if (binds && form != NULL && form->published_seq > 0)
-        return evd_refused(EVD_REASON_NOT_YET_AVAILABLE,
-                           EVD_TEXT("Bindings are fixed once a form is published: make the stage first."));
-    if (form != NULL && form->fence != NULL) return evd_outcome_of(EVD_FENCED);
-    if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
-    if (binds && form == NULL) return evd_invalid(call, "/formId", EVD_ERROR_UNKNOWN_FORM);
-    if (binds && form->bound_stages.count >= EVD_LIMIT_BOUND_STAGES) return evd_outcome_of(EVD_SIZE_LIMIT_EXCEEDED);
+static bool binds_anew(const struct settings_change *change) {
+    return change->form != NULL && !evd_uuids_contain(change->form->bound_stages, change->settings.stage);
+}
+
+static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {
+    const struct evd_settings_version *settings = &change->settings;
+    if (!evd_uuid_is_nil(settings->form) && change->form == NULL)
+        return evd_invalid(call, "/formId", EVD_ERROR_UNKNOWN_FORM);
+    if (!evd_uuid_is_nil(settings->profile) && change->profile == NULL)
+        return evd_invalid(call, "/profileId", EVD_ERROR_UNKNOWN_PROFILE);
+    if (!evd_uuid_is_nil(settings->requires_include) && change->required == NULL)
+        return evd_invalid(call, "/requiresInclude", EVD_ERROR_UNKNOWN_PROFILE);
+    if (change->required != NULL && change->required == change->profile)
+        return evd_invalid(call, "/requiresInclude", EVD_ERROR_REQUIRES_ITSELF);
+    if (change->form == NULL) return evd_ok();
+    if (change->form->fence != NULL) return evd_outcome_of(EVD_FENCED);
+    if (change->workflow != NULL && evd_bound_stages_refuse(call, change->workflow, settings->form).code == EVD_FENCED)
+        return evd_outcome_of(EVD_FENCED);
+    if (binds_anew(change) && change->form->bound_stages.count >= EVD_LIMIT_BOUND_STAGES)
+        return (struct evd_outcome){
+            .code = EVD_SIZE_LIMIT_EXCEEDED,
+            .detail =
+                evd_text_print(evd_call_arena(call), "At most %d stages can bind one form.", EVD_LIMIT_BOUND_STAGES)};
     return evd_ok();
 }
 
-static void bind(struct evd_call *call, const struct evd_form *before, evd_uuid stage) {
+static void unbind(struct evd_call *call, const struct evd_form *before, evd_uuid stage) {
     struct evd_form *form = EVD_CHANGE(call, form, before);
-    size_t count = before->bound_stages.count;
-    evd_uuid *stages = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count + 1);
-    if (count > 0) memcpy(stages, before->bound_stages.items, count * sizeof *stages);
-    stages[count] = stage;
-    form->bound_stages.items = stages;
-    form->bound_stages.count = count + 1;
+    for (size_t i = 0; i < form->bound_stages.count; i++)
+        if (evd_uuid_equal(form->bound_stages.items[i], stage))
+            EVD_LIST_PUT(evd_call_arena(call), form->bound_stages, &form->bound_stages.items[i], NULL);
     form->binding_seq++;
     EVD_REPLACE_RECORD(call, form, form);
 }
 
+/* capacity: the form's new one, or NULL. */
+static void write_settings(struct evd_call *call, struct settings_change *change, struct evd_capacity *capacity) {
+    struct evd_settings_version *settings = &change->settings;
+    settings->base.id = evd_settings_version_id(call->ids.project, settings->stage, settings->seq);
+    settings->capacity = capacity;
+    EVD_INSERT_RECORD(call, settings_version, settings);
+    if (change->old != NULL && change->old->form != NULL && change->old->form != change->form)
+        unbind(call, change->old->form, settings->stage);
+    if (!binds_anew(change) && capacity == NULL) return;
+    struct evd_form *form = EVD_CHANGE(call, form, change->form);
+    if (binds_anew(change)) EVD_LIST_PUT(evd_call_arena(call), form->bound_stages, NULL, &settings->stage);
+    if (capacity != NULL) form->capacity = capacity;
+    form->binding_seq++;
+    EVD_REPLACE_RECORD(call, form, form);
+}
+
+static int64_t given_or(int64_t given, int64_t fallback) {
+    return given != 0 ? given : fallback;
+}
+
+/* CreateStage. */
+
+static bool has_published_form(const struct settings_change *change) {
+    return change->form != NULL && change->form->published_seq > 0;
+}
+
+static void create_read(struct evd_call *call) {
+    const struct evd_create_stage_request *request = call->request;
+    struct settings_change *change = EVD_CALL_STATE(call, settings_change);
+    change->settings = (struct evd_settings_version){
+        .stage = evd_made_id("stage", call->ids.project, call->command_id, 0),
+        .seq = 1,
+        .form = request->form,
+        .profile = request->profile,
+        .requires_include = request->requires_include,
+        .max_unfinished = request->max_unfinished,
+        .session_timeout_minutes = given_or(request->session_timeout_minutes, DEFAULT_TIMEOUT_MINUTES),
+        .suspended_grace_minutes = given_or(request->suspended_grace_minutes, DEFAULT_GRACE_MINUTES)};
+    want_bindings(call, change);
+    if (has_published_form(change)) change->workflow = evd_workflow_read(call);
+}
+
+static struct evd_outcome create_refuse(struct evd_call *call) {
+    const struct evd_create_stage_request *request = call->request;
+    return evd_text_is_blank(request->name) ? evd_invalid(call, "/name", EVD_ERROR_BLANK)
+                                            : refuse_bindings(call, call->state);
+}
+
+/* No fence: a further stage changes nothing that a command in flight has decided on. */
 static void create_derive(struct evd_call *call) {
     const struct evd_create_stage_request *request = call->request;
-    const struct evd_form *form = ((struct create_stage *)call->state)->form;
-    struct evd_stage *stage = EVD_NEW(evd_call_arena(call), struct evd_stage);
-    struct evd_settings_version *settings = EVD_NEW(evd_call_arena(call), struct evd_settings_version);
-    stage->base.id = evd_made_id("stage", call->ids.project, call->command_id, 0);
-    stage->name = request->name;
-    stage->status = evd_name_of(EVD_STAGE_STATUS_ACTIVE);
-    stage->settings_seq = 1;
-    settings->base.id = evd_settings_version_id(call->ids.project, stage->base.id, stage->settings_seq);
-    settings->stage = stage->base.id;
-    settings->seq = stage->settings_seq;
-    settings->form = request->form;
-    settings->profile = request->profile;
-    settings->requires_include = request->requires_include;
-    settings->max_unfinished = request->max_unfinished;
-    settings->session_timeout_minutes =
-        request->session_timeout_minutes == 0 ? DEFAULT_TIMEOUT_MINUTES : request->session_timeout_minutes;
-    settings->suspended_grace_minutes =
-        request->suspended_grace_minutes == 0 ? DEFAULT_GRACE_MINUTES : request->suspended_grace_minutes;
-    EVD_INSERT_RECORD(call, stage, stage);
-    EVD_INSERT_RECORD(call, settings_version, settings);
-    if (form != NULL) bind(call, form, stage->base.id);
-    evd_receipt_of_record(call, &stage->base);
+    struct settings_change *change = call->state;
+    struct evd_stage stage = {.base.id = change->settings.stage,
+                              .name = request->name,
+                              .status = evd_name_of(EVD_STAGE_STATUS_ACTIVE),
+                              .settings_seq = 1};
+    EVD_INSERT_RECORD(call, stage, &stage);
+    write_settings(call, change, NULL);
+    if (has_published_form(change)) (void)evd_reevaluation_begin(call, stage.base.id);
+    evd_receipt_of_record(call, &stage.base);
 }
 
 const struct evd_command evd_command_create_stage = {
-    .name = "CreateStage",
-    .method = EVD_COMMAND_POST,
-    .path = "/v1/projects/{project}/stages",
-    .needs = EVD_CAN_ADMINISTER,
-    .commit = EVD_COMMIT_TXN,
-    .scope = EVD_WRITES_DEFINITIONS,
-    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
-    .request = &evd_type_create_stage_request,
-    .answer = &evd_type_record_receipt,
+    EVD_DEFINITION_COMMAND("CreateStage", "/stages", create_stage_request, record_receipt),
     .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
     .read = create_read,
     .refuse = create_refuse,
     .derive = create_derive,
+};
+
+/* PublishStageSettings. */
+
+/* False when the member cannot be cleared, or the request also sets it. */
+static bool clear(struct evd_settings_version *settings, const struct evd_stage_settings_request *request,
+                  struct evd_text member) {
+    if (evd_text_equal(member, EVD_TEXT("formId")) && evd_uuid_is_nil(request->form))
+        settings->form = evd_uuid_nil();
+    else if (evd_text_equal(member, EVD_TEXT("profileId")) && evd_uuid_is_nil(request->profile))
+        settings->profile = evd_uuid_nil();
+    else if (evd_text_equal(member, EVD_TEXT("requiresInclude")) && evd_uuid_is_nil(request->requires_include))
+        settings->requires_include = evd_uuid_nil();
+    else if (evd_text_equal(member, EVD_TEXT("maxUnfinishedStudies")) && request->max_unfinished == 0)
+        settings->max_unfinished = 0;
+    else
+        return false;
+    return true;
+}
+
+static void publish_read(struct evd_call *call) {
+    const struct evd_stage_settings_request *request = call->request;
+    struct settings_change *change = EVD_CALL_STATE(call, settings_change);
+    struct evd_settings_version *settings = &change->settings;
+    change->workflow = evd_workflow_read(call);
+    change->old = evd_workflow_stage(change->workflow, call->ids.stage);
+    if (change->old == NULL) return;
+    *settings = *change->old->settings;
+    settings->seq++;
+    if (!evd_uuid_is_nil(request->form)) settings->form = request->form;
+    if (!evd_uuid_is_nil(request->profile)) settings->profile = request->profile;
+    if (!evd_uuid_is_nil(request->requires_include)) settings->requires_include = request->requires_include;
+    settings->max_unfinished = given_or(request->max_unfinished, settings->max_unfinished);
+    settings->session_timeout_minutes = given_or(request->session_timeout_minutes, settings->session_timeout_minutes);
+    settings->suspended_grace_minutes = given_or(request->suspended_grace_minutes, settings->suspended_grace_minutes);
+    for (size_t i = 0; i < request->clear.count; i++)
+        change->clears_unknown_member |= !clear(settings, request, request->clear.items[i]);
+    want_bindings(call, change);
+}
+
+static struct evd_outcome refuse_capacity(struct evd_call *call, const struct settings_change *change) {
+    const struct evd_stage_settings_request *request = call->request;
+    if (change->form == NULL) return evd_invalid(call, "/capacity", EVD_ERROR_STAGE_WITHOUT_FORM);
+    const struct evd_capacity *old = change->form->capacity, *capacity = request->capacity;
+    int64_t cap = given_or(capacity->cap, capacity->target);
+    if (cap < capacity->target) return evd_invalid(call, "/capacity/cap", EVD_ERROR_OUT_OF_RANGE);
+    bool is_lower = capacity->target < old->target || cap < given_or(old->cap, old->target);
+    if (is_lower && has_published_form(change) && !request->force)
+        return evd_invalid(call, "/capacity", EVD_ERROR_CAPACITY_LOWERED);
+    return evd_bound_stages_refuse(call, change->workflow, change->settings.form);
+}
+
+static struct evd_outcome publish_refuse(struct evd_call *call) {
+    const struct evd_stage_settings_request *request = call->request;
+    const struct settings_change *change = call->state;
+    if (change->old == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    const struct evd_stage *stage = change->old->stage;
+    if (stage->fence != NULL) return evd_outcome_of(EVD_FENCED);
+    if (stage->status.value == EVD_STAGE_STATUS_COMPLETED && !call->approved)
+        return (struct evd_outcome){.code = EVD_STAGE_COMPLETED,
+                                    .detail =
+                                        EVD_TEXT("This stage is completed. Reopen it, or send a change request.")};
+    if (stage->settings_seq != request->base_version)
+        return evd_stale_number(call, "settings", request->base_version, stage->settings_seq);
+    if (change->clears_unknown_member) return evd_invalid(call, "/clear", EVD_ERROR_NOT_CLEARABLE);
+    struct evd_outcome outcome = refuse_bindings(call, change);
+    return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
+}
+
+static void publish_derive(struct evd_call *call) {
+    const struct evd_stage_settings_request *request = call->request;
+    struct settings_change *change = call->state;
+    struct evd_stage *stage = EVD_CHANGE(call, stage, change->old->stage);
+    const struct evd_operation *operation = evd_reevaluation_begin(call, stage->base.id);
+    stage->settings_seq = change->settings.seq;
+    stage->fence = evd_fence_new(call, operation);
+    EVD_REPLACE_RECORD(call, stage, stage);
+    write_settings(call, change, request->capacity);
+    evd_definition_event_write(
+        call, &stage->base, EVD_EVENT_SETTINGS_PUBLISHED,
+        (struct evd_definition_event){.operation = operation->base.id, .seq = stage->settings_seq});
+    evd_receipt_of_operation(call, operation);
+}
+
+const struct evd_command evd_command_publish_stage_settings = {
+    EVD_DEFINITION_COMMAND("PublishStageSettings", "/stages/{stage}/settings", stage_settings_request, operation_view),
+    .commit = EVD_COMMIT_OPERATION,
+    .outcomes =
+        EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = publish_read,
+    .refuse = publish_refuse,
+    .derive = publish_derive,
 };

@@ -10,6 +10,8 @@ static struct evd_form_view view_of(const struct evd_call *call, const struct ev
                                  .name = form->name,
                                  .version = form->base.version,
                                  .published = form->published_seq,
+                                 .policies = {form->policies.items, form->policies.count},
+                                 .policy_generation = form->policy_generation,
                                  .capacity = form->capacity};
     if (form->published_seq > 0)
         view.published_id = evd_form_version_id(call->ids.project, form->base.id, form->published_seq);

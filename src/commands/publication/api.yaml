@@ -1,0 +1,155 @@
+operations:
+  PreviewForm:
+    tag: Forms
+    summary: Preview a form's publication
+    description: |
+      Counts the sessions and drafts that a publication would affect. The operation's `result` has `impact` and
+      `sharedQuestions`, and the `baseVersion` and `previewDigest` to publish with. Reviewers are not interrupted.
+    response: &preview {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: publicationPreview, status: running, phase: draining, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  PreviewProfile:
+    tag: Forms
+    summary: Preview a profile's publication
+    description: |
+      As for a form. `result.impact.completed` counts the votes.
+    response: *preview
+  ReviseFormPolicy:
+    tag: Forms
+    summary: Revise a form publication's policy
+    description: |
+      Replaces the policy of one published version and re-evaluates the studies, also while that publication is still
+      running.
+    request: {publishedVersion: 2, baseGeneration: 1, policy: {completed: keepCounted}}
+    response: &reevaluation {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: reevaluation, status: running, phase: draining, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  ReviseProfilePolicy:
+    tag: Forms
+    summary: Revise a profile publication's policy
+    description: |
+      As for a form. Votes that do not count are kept, and count again under a more lenient policy.
+    request: {publishedVersion: 2, baseGeneration: 1, policy: {completed: keepCounted}}
+    response: *reevaluation
+  RenameProject:
+    tag: Projects
+    summary: Rename a project
+    description: |
+      Also in its members' project lists.
+    request: {name: Stroke review}
+    response: &receipt {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, version: 4}
+  RenameForm:
+    tag: Forms
+    summary: Rename a form
+    description: |
+      Its published versions do not change.
+    request: {name: Outcomes}
+    response: *receipt
+  RenameStage:
+    tag: Stages
+    summary: Rename a stage
+    description: |
+      Its settings do not change.
+    request: {name: Full text}
+    response: *receipt
+  ListFences:
+    tag: Stages
+    summary: List the fences
+    description: |
+      The forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
+    response: {items: [{scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: stageCompletion, operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, expiresAt: "2026-03-01T09:40:00.000Z"}]}
+  ReleaseFence:
+    tag: Stages
+    summary: Release a fence
+    description: |
+      For a fence whose operation is stuck. A stage completion is cancelled; a publication or settings change stays in
+      force. The release is recorded in the audit trail.
+    request: {scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, reason: The operation is stuck.}
+    response: *receipt
+  ListDefinitionEvents:
+    tag: Stages
+    summary: Read the audit trail of definitions
+    description: |
+      Publications after the first, policy revisions, settings changes, stage completions and reopenings, and released or
+      expired fences. Newest first.
+    response: {items: [{kind: completed, scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, at: "2026-03-01T09:40:00.000Z"}], next: null}
+
+members:
+  policy: "How work on earlier versions counts. Default: it keeps counting."
+  policies: The policy in force for each publication after the first.
+  optionMappings: Replacements for options that this version removes.
+  previewDigest: Identifies a preview. A publication that carries it is refused if the previewed impact has changed.
+  sharedQuestions: The questions whose answers are shared with another form. Left out when there are none.
+
+enums:
+  completed_policy: "`keepCounted`: it still counts towards the target. `needsUpdating`: it does not count, and its reviewer is asked to update it. `notCounted`: it does not count."
+  incomplete_policy: "`keep`: nothing changes. `needsUpdating`: its reviewer is asked to move to the new version."
+  question_change_kind: How a question differs between two versions.
+  blocker_kind: "An unsaved `draft`, a live `claim`, an `incomplete` session, one that `needsUpdating`, a screening `conflict`, or an open `changeRequest`."
+  definition_event_kind: "What happened. `forceCompleted`: the stage was completed despite blockers."
+
+types:
+  publication_policy:
+    description: "How work on earlier versions counts."
+    members:
+      completed: "For completed sessions, or votes, on earlier versions."
+      incomplete: "For incomplete sessions on earlier versions. Default: `keep`."
+      overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
+  version_policy:
+    description: "The policy of one publication."
+    members:
+      seq: "The published version."
+      completed: "For completed sessions, or votes, on earlier versions."
+      incomplete: "For incomplete sessions on earlier versions. Default: `keep`."
+      overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
+  option_mapping:
+    description: "A replacement for a removed option."
+    members:
+      from: "The removed option."
+      to: "An option of the new version."
+  shared_question:
+    description: "A question with one answer per reviewer and study across forms."
+    members:
+      formId: "Another form that has it."
+  impact:
+    description: "Work on earlier versions."
+    members:
+      completed: "Completed sessions, or votes."
+      incomplete: "Sessions that are saved but not completed."
+      drafts: "Drafts with content."
+  blocker:
+    description: "Unfinished work."
+    members:
+      kind: "What it is."
+  rename_request:
+    description: "The new name."
+  revise_policy_request:
+    description: "A new policy for one publication."
+    members:
+      publishedVersion: "The version whose policy is replaced."
+      baseGeneration: "The `policyGeneration` that the administrator looked at."
+  profile_publication_receipt:
+    description: "The published version of a profile."
+    members:
+      operationId: "The operation that updates the outcomes. Left out for the first version."
+  release_fence_request:
+    description: "Which fence, and why."
+    members:
+      scopeId: "The form, profile or stage."
+      reason: "For the audit trail."
+  fence_list:
+    description: "The fences of a project."
+  fence_view:
+    description: "A fence."
+    members:
+      scopeId: "The form, profile or stage."
+      kind: "The kind of its operation."
+      operationId: "The operation that will release it."
+      expiresAt: "After this time the daemon removes it."
+  definition_event_page:
+    description: "One page of events."
+  definition_event_view:
+    description: "One entry of the audit trail."
+    members:
+      kind: "What happened."
+      scopeId: "The form, profile or stage."
+      actorId: "Who did it. Left out for the daemon."
+      operationId: "The related operation."
+      seq: "The version of the form, profile or settings."
+      reason: "As its actor gave it."

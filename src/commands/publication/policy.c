@@ -1,0 +1,79 @@
+/*
+ * Publication policies and their revision. A running sweep reads the head in every step, so it follows a revision at
+ * once; the revision's own sweep covers the studies behind it.
+ */
+#include "commands/publication/publication.h"
+#include "evidenced/domain/standing.h"
+#include "evidenced/records/list.h"
+
+static const struct evd_version_policy *find(const struct evd_version_policy *policies, size_t count, int64_t seq) {
+    for (size_t i = 0; i < count; i++)
+        if (policies[i].seq == seq) return &policies[i];
+    return NULL;
+}
+
+struct evd_version_policy *evd_policy_set(struct evd_call *call, struct evd_head *head, int64_t seq,
+                                          const struct evd_publication_policy *policy) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_version_policy *set = EVD_NEW(arena, struct evd_version_policy);
+    *set = (struct evd_version_policy){
+        .seq = seq, .completed = evd_name_of(EVD_KEEP_COUNTED), .incomplete = evd_name_of(EVD_INCOMPLETE_KEEP)};
+    if (policy != NULL) {
+        set->completed = policy->completed;
+        set->overrides_earlier = policy->overrides_earlier;
+        if (policy->incomplete.value != 0) set->incomplete = policy->incomplete;
+    }
+    if (head->form != NULL) {
+        struct evd_form *form = head->form;
+        EVD_LIST_PUT(arena, form->policies, find(form->policies.items, form->policies.count, seq), set);
+        form->policy_generation++;
+    } else {
+        struct evd_profile *profile = head->profile;
+        EVD_LIST_PUT(arena, profile->policies, find(profile->policies.items, profile->policies.count, seq), set);
+        profile->policy_generation++;
+        profile->counted_from_seq = evd_oldest_counted_seq(profile->policies.items, profile->policies.count);
+    }
+    return set;
+}
+
+static int64_t generation_of(const struct evd_head *head) {
+    return head->form != NULL ? head->form->policy_generation : head->profile->policy_generation;
+}
+
+static void revise_read(struct evd_call *call) {
+    call->state = evd_publication_read(call, evd_uuid_nil());
+}
+
+static struct evd_outcome revise_refuse(struct evd_call *call) {
+    const struct evd_revise_policy_request *request = call->request;
+    const struct evd_publication *publication = call->state;
+    const struct evd_head *head = publication->head;
+    if (head == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (*head->fence != NULL) return evd_outcome_of(EVD_FENCED);
+    if (request->seq >= publication->seq) return evd_invalid(call, "/publishedVersion", EVD_ERROR_UNKNOWN_FORM_VERSION);
+    if (request->base_generation != generation_of(head))
+        return evd_stale_number(call, "policy", request->base_generation, generation_of(head));
+    return evd_bound_stages_refuse(call, publication->workflow, head->record->id);
+}
+
+static void revise_derive(struct evd_call *call) {
+    const struct evd_revise_policy_request *request = call->request;
+    struct evd_head *head = ((const struct evd_publication *)call->state)->head;
+    const struct evd_operation *operation = evd_reevaluation_begin(call, head->record->id);
+    struct evd_definition_event event = {.operation = operation->base.id,
+                                         .seq = request->seq,
+                                         .policy = evd_policy_set(call, head, request->seq, request->policy)};
+    *head->fence = evd_fence_new(call, operation);
+    evd_head_write(call, head);
+    evd_definition_event_write(call, head->record, EVD_EVENT_POLICY_REVISED, event);
+    evd_receipt_of_operation(call, operation);
+}
+
+#define REVISE(name, path)                                                                                             \
+    EVD_DEFINITION_COMMAND(name, path "/policy", revise_policy_request, operation_view),                               \
+        .commit = EVD_COMMIT_OPERATION,                                                                                \
+        .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_VALIDATION_FAILED, EVD_STAGE_COMPLETED),              \
+        .read = revise_read, .refuse = revise_refuse, .derive = revise_derive
+
+const struct evd_command evd_command_revise_form_policy = {REVISE("ReviseFormPolicy", "/forms/{form}")};
+const struct evd_command evd_command_revise_profile_policy = {REVISE("ReviseProfilePolicy", "/profiles/{profile}")};

@@ -1,0 +1,52 @@
+/*
+ * PublishProfile: a screening profile's draft becomes its next version.
+ */
+#include "commands/publication/publication.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/records/keys.h"
+
+static void publish_read(struct evd_call *call) {
+    call->state =
+        evd_publication_read(call, ((const struct evd_publish_profile_request *)call->request)->preview_digest);
+}
+
+static struct evd_outcome publish_refuse(struct evd_call *call) {
+    const struct evd_publish_profile_request *request = call->request;
+    const struct evd_publication *publication = call->state;
+    struct evd_outcome outcome = evd_publication_refuse(call, publication, request->base_version);
+    if (outcome.code != EVD_OK || publication->head->profile->draft != NULL) return outcome;
+    return evd_invalid(call, "", EVD_ERROR_DRAFT_UNCHANGED);
+}
+
+static void publish_derive(struct evd_call *call) {
+    const struct evd_publish_profile_request *request = call->request;
+    const struct evd_publication *publication = call->state;
+    struct evd_profile *profile = publication->head->profile;
+    struct evd_profile_version version = {.base.id = evd_profile_version_id(profile, publication->seq),
+                                          .profile = profile->base.id,
+                                          .seq = publication->seq,
+                                          .definition = profile->draft,
+                                          .published_by = call->caller,
+                                          .published_at = call->now_ms};
+    EVD_INSERT_RECORD(call, profile_version, &version);
+    profile->published_seq = version.seq;
+    profile->agreement = profile->draft->agreement;
+    profile->draft = NULL;
+    evd_uuid operation = evd_publication_commit(call, publication, request->policy, (struct evd_definition_change){0});
+    struct evd_profile_publication_receipt receipt = {.command_id = call->command_id,
+                                                      .stamp = call->stamp,
+                                                      .id = profile->base.id,
+                                                      .version = profile->base.version,
+                                                      .seq = version.seq,
+                                                      .operation = operation};
+    evd_call_receipt(call, &evd_type_profile_publication_receipt, &receipt);
+}
+
+const struct evd_command evd_command_publish_profile = {
+    EVD_DEFINITION_COMMAND("PublishProfile", "/profiles/{profile}/publications", publish_profile_request,
+                           profile_publication_receipt),
+    .outcomes = EVD_PUBLICATION_OUTCOMES,
+    .read = publish_read,
+    .refuse = publish_refuse,
+    .derive = publish_derive,
+};

@@ -1,0 +1,76 @@
+/*
+ * Publication. Phase 1 is the command, at constant cost; phase 2 is the operation that it begins.
+ */
+#include "commands/publication/publication.h"
+
+struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid preview_digest) {
+    struct evd_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_publication);
+    const struct evd_head *head = publication->head = evd_head_of_path(call);
+    if (head == NULL) return publication;
+    publication->seq = 1 + (head->form != NULL ? head->form->published_seq : head->profile->published_seq);
+    publication->preview_is_stale =
+        !evd_uuid_is_nil(preview_digest) && evd_preview_is_stale(call, head, preview_digest);
+    if (publication->seq == 1) return publication;
+    EVD_WANT(call, OPERATION_SCOPE, head->record->id, &publication->running);
+    publication->workflow = evd_workflow_read(call);
+    return publication;
+}
+
+struct evd_outcome evd_publication_refuse(struct evd_call *call, const struct evd_publication *publication,
+                                          int64_t base_version) {
+    const struct evd_head *head = publication->head;
+    if (head == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (publication->running != NULL)
+        return (struct evd_outcome){.code = EVD_PUBLICATION_IN_PROGRESS,
+                                    .detail = EVD_TEXT("The previous publication is still updating studies.")};
+    if (*head->fence != NULL) return evd_outcome_of(EVD_FENCED);
+    if (head->record->version != base_version)
+        return evd_stale_number(call, head->form != NULL ? "form" : "profile", base_version, head->record->version);
+    if (publication->preview_is_stale) return evd_outcome_of(EVD_PREVIEW_DIGEST_CHANGED);
+    if (publication->seq > EVD_LIMIT_POLICIES)
+        return (struct evd_outcome){
+            .code = EVD_SIZE_LIMIT_EXCEEDED,
+            .detail =
+                evd_text_print(evd_call_arena(call), "At most %d versions can be published.", EVD_LIMIT_POLICIES)};
+    return publication->seq == 1 ? evd_ok() : evd_bound_stages_refuse(call, publication->workflow, head->record->id);
+}
+
+evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publication *publication,
+                                const struct evd_publication_policy *policy, struct evd_definition_change change) {
+    struct evd_head *head = publication->head;
+    if (publication->seq == 1) {
+        evd_head_write(call, head);
+        return evd_uuid_nil();
+    }
+    change.head = head->record->id;
+    change.seq = publication->seq;
+    change.is_profile = head->profile != NULL;
+    const struct evd_operation *operation = evd_operation_begin(
+        call, &evd_plan_publication, (struct evd_operation_start){.state = &change, .scope = change.head});
+    struct evd_definition_event event = {
+        .operation = operation->base.id, .seq = change.seq, .policy = evd_policy_set(call, head, change.seq, policy)};
+    *head->fence = evd_fence_new(call, operation);
+    if (head->form != NULL) head->form->paused_until = operation->stalls_at;
+    evd_head_write(call, head);
+    evd_definition_event_write(call, head->record, EVD_EVENT_PUBLISHED, event);
+    return operation->base.id;
+}
+
+static bool resume_admission(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_head *head = step->reads;
+    if (head == NULL || head->form == NULL) return true;
+    head->form->paused_until = 0;
+    evd_head_write(call, head);
+    return true;
+}
+
+const struct evd_operation_plan evd_plan_publication = {
+    .kind = EVD_OPERATION_PUBLICATION,
+    .state = &evd_type_definition_change,
+    .phases =
+        EVD_PHASES(EVD_DRAIN(false), {EVD_PHASE_APPLYING, .read = evd_change_head_read, .derive = evd_change_release},
+                   {EVD_PHASE_SWEEPING, .read = evd_studies_sweep_read, .derive = evd_studies_reevaluate},
+                   {EVD_PHASE_APPLYING, .read = evd_change_head_read, .derive = resume_admission},
+                   {EVD_PHASE_SWEEPING, .read = evd_mapping_read, .derive = evd_mapping_apply},
+                   {EVD_PHASE_REPORTING, .read = evd_impact_read, .derive = evd_impact_count}),
+};

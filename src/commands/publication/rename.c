@@ -1,0 +1,86 @@
+/*
+ * Renaming a project, a form or a stage. A name is not part of any published version.
+ */
+#include "commands/publication/definition.h"
+#include "evidenced/records/keys.h"
+
+struct rename {
+    const struct evd_record *head;
+    const struct evd_known_project *known;
+    const struct evd_own_project **own; /* each member's copy of the project's name */
+    size_t member_count;
+};
+
+static struct evd_text name_of(const struct evd_call *call) {
+    return ((const struct evd_rename_request *)call->request)->name;
+}
+
+static struct evd_outcome rename_refuse(struct evd_call *call) {
+    if (((const struct rename *)call->state)->head == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    return evd_text_is_blank(name_of(call)) ? evd_invalid(call, "/name", EVD_ERROR_BLANK) : evd_ok();
+}
+
+static void project_read(struct evd_call *call) {
+    struct rename *state = EVD_CALL_STATE(call, rename);
+    const struct evd_membership *const *members;
+    EVD_WANT(call, PROJECT, call->ids.project, &state->head);
+    EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &state->known);
+    evd_reader_fetch(call);
+    struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS};
+    evd_reader_scan(call, &scan, &members, &state->member_count);
+    state->own = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_own_project *, state->member_count);
+    for (size_t i = 0; i < state->member_count; i++)
+        EVD_WANT(call, OWN_PROJECT, evd_own_project_id(members[i]->investigator, call->ids.project), &state->own[i]);
+}
+
+static void project_derive(struct evd_call *call) {
+    const struct rename *state = call->state;
+    struct evd_project *project = EVD_CHANGE(call, project, state->head);
+    project->name = name_of(call);
+    EVD_REPLACE_RECORD(call, project, project);
+    if (state->known != NULL) {
+        struct evd_known_project *known = EVD_CHANGE(call, known_project, state->known);
+        known->name = project->name;
+        EVD_REPLACE_RECORD(call, known_project, known);
+    }
+    for (size_t i = 0; i < state->member_count; i++) {
+        if (state->own[i] == NULL) continue;
+        struct evd_own_project *own = EVD_CHANGE(call, own_project, state->own[i]);
+        own->name = project->name;
+        EVD_REPLACE_RECORD(call, own_project, own);
+    }
+    evd_receipt_of_record(call, &project->base);
+}
+
+static void form_read(struct evd_call *call) {
+    EVD_WANT(call, FORM, call->ids.form, &EVD_CALL_STATE(call, rename)->head);
+}
+
+static void form_derive(struct evd_call *call) {
+    struct evd_form *form = EVD_CHANGE(call, form, ((const struct rename *)call->state)->head);
+    form->name = name_of(call);
+    EVD_REPLACE_RECORD(call, form, form);
+    evd_receipt_of_record(call, &form->base);
+}
+
+static void stage_read(struct evd_call *call) {
+    EVD_WANT(call, STAGE, call->ids.stage, &EVD_CALL_STATE(call, rename)->head);
+}
+
+static void stage_derive(struct evd_call *call) {
+    struct evd_stage *stage = EVD_CHANGE(call, stage, ((const struct rename *)call->state)->head);
+    stage->name = name_of(call);
+    EVD_REPLACE_RECORD(call, stage, stage);
+    evd_receipt_of_record(call, &stage->base);
+}
+
+#define RENAME(name, path)                                                                                             \
+    EVD_DEFINITION_COMMAND(name, path "/name", rename_request, record_receipt),                                        \
+        .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED), .refuse = rename_refuse
+
+const struct evd_command evd_command_rename_project = {RENAME("RenameProject", ""), .read = project_read,
+                                                       .derive = project_derive};
+const struct evd_command evd_command_rename_form = {RENAME("RenameForm", "/forms/{form}"), .read = form_read,
+                                                    .derive = form_derive};
+const struct evd_command evd_command_rename_stage = {RENAME("RenameStage", "/stages/{stage}"), .read = stage_read,
+                                                     .derive = stage_derive};

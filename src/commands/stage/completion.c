@@ -1,0 +1,224 @@
+/*
+ * Stage completion: fence, drain, verify, then commit or revert. A dry run verifies without a fence.
+ */
+#include "commands/publication/definition.h"
+#include "evidenced/domain/draft.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/list.h"
+
+/* One step of the verification. */
+struct check {
+    struct evd_head *head;
+    const struct evd_stage_rules *rules;
+    const struct evd_study_update *updates; /* of a batch of studies */
+    const struct evd_study **drafted;       /* of a batch of sessions: the study, where the draft has content */
+};
+
+static void check_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_definition_change *change = step->state;
+    struct check *check = EVD_PHASE_READS(call, step, check);
+    check->head = evd_head_read(call, change->head);
+    check->rules = evd_workflow_stage(evd_workflow_read(call), change->head);
+}
+
+static struct evd_outcome check_refuse(struct evd_call *call, struct evd_phase_step *step) {
+    const struct check *check = step->reads;
+    (void)call;
+    if (check->rules == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    return evd_outcome_of(step->operation->dry_run || evd_fence_is_held(check->head, step->operation) ? EVD_OK
+                                                                                                      : EVD_CANCELLED);
+}
+
+static bool advance(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_head *head = ((const struct check *)step->reads)->head;
+    if (!step->operation->dry_run && head->stage->fence->expires_at - call->now_ms < EVD_FENCE_LEASE_MS / 2) {
+        head->stage->fence = evd_fence_new(call, step->operation);
+        evd_head_write(call, head);
+    }
+    return evd_sweep_advance(call, step, 0, 0);
+}
+
+static void block(struct evd_call *call, struct evd_phase_step *step, enum evd_blocker_kind kind, evd_uuid study,
+                  evd_uuid reviewer) {
+    struct evd_operation_result *result = step->operation->result;
+    struct evd_blocker blocker = {.kind = evd_name_of(kind), .study = study, .reviewer = reviewer};
+    if (result->blocker_count++ < EVD_LIMIT_BLOCKERS)
+        EVD_LIST_PUT(evd_call_arena(call), result->blockers, NULL, &blocker);
+}
+
+/* Studies: claims, screening conflicts and unfinished sessions. */
+
+static void studies_read(struct evd_call *call, struct evd_phase_step *step) {
+    evd_studies_sweep_read(call, step);
+    const struct evd_study_update *updates = step->reads;
+    check_read(call, step);
+    ((struct check *)step->reads)->updates = updates;
+}
+
+static void check_study(struct evd_call *call, struct evd_phase_step *step, const struct evd_study *study) {
+    const struct evd_stage_rules *rules = ((const struct check *)step->reads)->rules;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->claims.count; i++)
+        if (evd_uuid_equal(summary->claims.items[i].route_stage, rules->stage->base.id))
+            block(call, step, EVD_BLOCKER_CLAIM, study->base.id, summary->claims.items[i].reviewer);
+    if (!evd_stage_holds(rules, study, evd_call_arena(call))) return;
+    step->operation->result->below_target += evd_pool_entry_of(rules, study, evd_call_arena(call))->random_key != 0;
+    const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
+    if (outcome != NULL && outcome->final.value == EVD_SCREENING_CONFLICT)
+        block(call, step, EVD_BLOCKER_CONFLICT, study->base.id, evd_uuid_nil());
+    const struct evd_form_summary *entry = evd_summary_find(summary, rules->settings->form);
+    for (size_t i = 0; entry != NULL && i < entry->members.count; i++) {
+        const struct evd_summary_member *member = &entry->members.items[i];
+        if (member->standing.value == EVD_STANDING_NEEDS_UPDATING)
+            block(call, step, EVD_BLOCKER_NEEDS_UPDATING, study->base.id, member->reviewer);
+        else if (member->state.value == EVD_SESSION_SAVED_INCOMPLETE)
+            block(call, step, EVD_BLOCKER_INCOMPLETE, study->base.id, member->reviewer);
+    }
+}
+
+static bool studies_check(struct evd_call *call, struct evd_phase_step *step) {
+    for (size_t i = 0; i < step->count; i++)
+        check_study(call, step, ((const struct check *)step->reads)->updates[i].study);
+    return advance(call, step);
+}
+
+/* Drafts. They are never fenced: one typed after its check is kept, and can become a change request. */
+
+static void drafts_read(struct evd_call *call, struct evd_phase_step *step) {
+    check_read(call, step);
+    struct check *check = step->reads;
+    if (check->rules == NULL || check->rules->form == NULL) return;
+    const struct evd_session_draft **drafts = evd_sessions_sweep_read(call, step, check->rules->settings->form);
+    check->drafted = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, step->count);
+    for (size_t i = 0; i < step->count; i++)
+        if (drafts[i] != NULL && evd_draft_places(drafts[i]->content) > 0)
+            EVD_WANT(call, STUDY, ((const struct evd_form_session *)step->records[i])->study, &check->drafted[i]);
+}
+
+static bool drafts_check(struct evd_call *call, struct evd_phase_step *step) {
+    const struct check *check = step->reads;
+    if (check->rules->form == NULL) return true;
+    for (size_t i = 0; i < step->count; i++) {
+        const struct evd_form_session *session = step->records[i];
+        if (check->drafted[i] != NULL && evd_stage_holds(check->rules, check->drafted[i], evd_call_arena(call)))
+            block(call, step, EVD_BLOCKER_DRAFT, session->study, session->author);
+    }
+    return advance(call, step);
+}
+
+/* Change requests that are still open from before the stage was reopened. */
+
+static void requests_read(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_value stage = {.kind = EVD_VALUE_UUID,
+                              .uuid = ((const struct evd_definition_change *)step->state)->head};
+    check_read(call, step);
+    evd_sweep_read(
+        call, step,
+        (struct evd_scan){
+            .index = EVD_INDEX_open_change_requests, .equal = &stage, .equal_count = 1, .limit = EVD_SWEEP_BATCH});
+}
+
+static bool requests_check(struct evd_call *call, struct evd_phase_step *step) {
+    for (size_t i = 0; i < step->count; i++) {
+        const struct evd_change_request *request = step->records[i];
+        block(call, step, EVD_BLOCKER_CHANGE_REQUEST, request->study, request->requested_by);
+    }
+    return advance(call, step);
+}
+
+static bool commit(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_head *head = ((const struct check *)step->reads)->head;
+    bool is_blocked = step->operation->result->blocker_count > 0;
+    if (is_blocked && !((const struct evd_definition_change *)step->state)->force) {
+        evd_phase_fail(step, EVD_NOT_READY);
+    } else if (!step->operation->dry_run) {
+        head->stage->status = evd_name_of(EVD_STAGE_STATUS_COMPLETED);
+        evd_fence_release(call, head);
+        evd_definition_event_write(call, head->record, is_blocked ? EVD_EVENT_FORCE_COMPLETED : EVD_EVENT_COMPLETED,
+                                   (struct evd_definition_event){.operation = step->operation->base.id});
+    }
+    return true;
+}
+
+/* Only a forced completion can leave claims behind. */
+static bool release_claims(struct evd_call *call, struct evd_phase_step *step) {
+    return step->operation->dry_run || step->operation->result->blocker_count == 0 ||
+           evd_studies_reevaluate(call, step);
+}
+
+const struct evd_operation_plan evd_plan_stage_completion = {
+    .kind = EVD_OPERATION_STAGE_COMPLETION,
+    .state = &evd_type_definition_change,
+    .needs = EVD_CAN_ADMINISTER,
+    .phases = EVD_PHASES(EVD_DRAIN(true), {EVD_PHASE_VERIFYING, true, requests_read, check_refuse, requests_check},
+                         {EVD_PHASE_VERIFYING, true, studies_read, check_refuse, studies_check},
+                         {EVD_PHASE_VERIFYING, true, drafts_read, check_refuse, drafts_check},
+                         {EVD_PHASE_APPLYING, true, check_read, check_refuse, commit},
+                         {EVD_PHASE_SWEEPING, .read = evd_studies_sweep_read, .derive = release_claims}),
+    .rollback = EVD_PHASES({EVD_PHASE_ROLLING_BACK, .read = evd_change_head_read, .derive = evd_change_release}),
+};
+
+/* The commands. Their state is the stage. */
+
+static void stage_read(struct evd_call *call) {
+    EVD_WANT(call, STAGE, call->ids.stage, &call->state);
+}
+
+static struct evd_outcome complete_refuse(struct evd_call *call) {
+    const struct evd_stage *stage = call->state;
+    if (stage == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (((const struct evd_complete_stage_request *)call->request)->dry_run) return evd_ok();
+    if (stage->fence != NULL) return evd_outcome_of(EVD_FENCED);
+    if (stage->status.value != EVD_STAGE_STATUS_COMPLETED) return evd_ok();
+    return (struct evd_outcome){.code = EVD_STAGE_COMPLETED, .detail = EVD_TEXT("This stage is already completed.")};
+}
+
+static void complete_derive(struct evd_call *call) {
+    const struct evd_complete_stage_request *request = call->request;
+    struct evd_definition_change change = {.head = call->ids.stage, .force = request->force};
+    const struct evd_operation *operation = evd_operation_begin(
+        call, &evd_plan_stage_completion, (struct evd_operation_start){.state = &change, .dry_run = request->dry_run});
+    if (!request->dry_run) {
+        struct evd_stage *stage = EVD_CHANGE(call, stage, call->state);
+        stage->status = evd_name_of(EVD_STAGE_STATUS_COMPLETING);
+        stage->fence = evd_fence_new(call, operation);
+        EVD_REPLACE_RECORD(call, stage, stage);
+    }
+    evd_receipt_of_operation(call, operation);
+}
+
+const struct evd_command evd_command_complete_stage = {
+    EVD_DEFINITION_COMMAND("CompleteStage", "/stages/{stage}/complete", complete_stage_request, operation_view),
+    .commit = EVD_COMMIT_OPERATION,
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED),
+    .read = stage_read,
+    .refuse = complete_refuse,
+    .derive = complete_derive,
+};
+
+static struct evd_outcome reopen_refuse(struct evd_call *call) {
+    const struct evd_reason_request *request = call->request;
+    const struct evd_stage *stage = call->state;
+    if (stage == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (stage->status.value != EVD_STAGE_STATUS_COMPLETED) return evd_invalid(call, "", EVD_ERROR_STAGE_NOT_COMPLETED);
+    return evd_text_is_blank(request->reason) ? evd_invalid(call, "/reason", EVD_ERROR_EMPTY) : evd_ok();
+}
+
+static void reopen_derive(struct evd_call *call) {
+    const struct evd_reason_request *request = call->request;
+    struct evd_stage *stage = EVD_CHANGE(call, stage, call->state);
+    stage->status = evd_name_of(EVD_STAGE_STATUS_ACTIVE);
+    EVD_REPLACE_RECORD(call, stage, stage);
+    evd_definition_event_write(call, &stage->base, EVD_EVENT_REOPENED,
+                               (struct evd_definition_event){.reason = request->reason});
+    evd_receipt_of_record(call, &stage->base);
+}
+
+const struct evd_command evd_command_reopen_stage = {
+    EVD_DEFINITION_COMMAND("ReopenStage", "/stages/{stage}/reopen", reason_request, record_receipt),
+    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
+    .read = stage_read,
+    .refuse = reopen_refuse,
+    .derive = reopen_derive,
+};
