@@ -1,15 +1,20 @@
 #include "body.h"
 
-enum evd_ctl_exit evd_ctl_send(struct evd_ctl *ctl, const struct evd_ctl_call *call, json_t *body,
-                               struct evd_ctl_answer *ret_answer) {
+enum evd_ctl_exit evd_ctl_set_body(struct evd_ctl *ctl, struct evd_ctl_call *call, json_t *body) {
     char *text = json_dumps(body, JSON_COMPACT);
     json_decref(body);
     if (text == NULL) return EVD_CTL_FAIL(ctl, "A name is not UTF-8, or there is no memory left.");
-    struct evd_ctl_call with_body = *call;
-    with_body.content_type = "application/json";
-    with_body.body = evd_text_copy(&ctl->arena, evd_text_from(text));
+    call->content_type = "application/json";
+    call->body = evd_text_copy(&ctl->arena, evd_text_from(text));
     free(text);
-    return evd_ctl_ask(ctl, &with_body, ret_answer);
+    return EVD_CTL_DONE;
+}
+
+enum evd_ctl_exit evd_ctl_send(struct evd_ctl *ctl, const struct evd_ctl_call *call, json_t *body,
+                               struct evd_ctl_answer *ret_answer) {
+    struct evd_ctl_call with_body = *call;
+    enum evd_ctl_exit status = evd_ctl_set_body(ctl, &with_body, body);
+    return status == EVD_CTL_DONE ? evd_ctl_ask(ctl, &with_body, ret_answer) : status;
 }
 
 enum evd_ctl_exit evd_ctl_make(struct evd_ctl *ctl, const struct evd_ctl_call *call, json_t *body, const char *id) {

@@ -7,6 +7,9 @@
 #include "ask.h"
 #include "say.h"
 
+/** Make this JSON, which is taken, the call's body. */
+enum evd_ctl_exit evd_ctl_set_body(struct evd_ctl *ctl, struct evd_ctl_call *call, json_t *body);
+
 /** Ask with this JSON as the body, which is taken. As evd_ctl_ask. */
 enum evd_ctl_exit evd_ctl_send(struct evd_ctl *ctl, const struct evd_ctl_call *call, json_t *body,
                                struct evd_ctl_answer *ret_answer);

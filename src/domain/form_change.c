@@ -5,14 +5,14 @@
 #include "evidenced/records/bson.h"
 
 static bool encode_equally(const struct evd_type *type, const void *a, const void *b, struct evd_arena *arena) {
-    enum { USUAL_BYTES = 64 };
-    struct evd_image left = evd_bson_encode_expecting(type, a, arena, USUAL_BYTES);
-    struct evd_image right = evd_bson_encode_expecting(type, b, arena, USUAL_BYTES);
+    struct evd_image left = evd_bson_encode(type, a, arena);
+    struct evd_image right = evd_bson_encode(type, b, arena);
     return left.size_bytes == right.size_bytes && memcmp(left.bson, right.bson, left.size_bytes) == 0;
 }
 
 struct evd_texts evd_question_differences(const struct evd_question *a, const struct evd_question *b,
                                           struct evd_arena *arena) {
+    if (encode_equally(&evd_type_question, a, b, arena)) return (struct evd_texts){0};
     struct evd_texts keys = {.items = EVD_NEW_ARRAY(arena, struct evd_text, evd_type_question.field_count)};
     struct evd_type one_member = evd_type_question;
     one_member.field_count = 1;

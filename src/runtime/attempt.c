@@ -134,18 +134,21 @@ static void account_retry(struct evd_call *call) {
         call->seen[lane] = seen_of(lane_study(call, lane));
 }
 
+struct evd_outcome evd_study_refuse_locked(const struct evd_call *call, const struct evd_study *study) {
+    if (study == NULL || study->bulk_lock == NULL) return evd_ok();
+    char since[EVD_TIME_TEXT_BYTES + 1];
+    evd_time_format(study->bulk_lock->since, since);
+    struct evd_outcome locked = evd_outcome_of(EVD_LOCKED);
+    locked.members = evd_text_print(call->arena, "\"since\":\"%s\"", since);
+    return locked;
+}
+
 /* The one seam every Study write passes: a study held by a bulk update is refused here, whatever the command. */
 static struct evd_outcome refuse_locked(const struct evd_call *call) {
-    for (size_t lane = 0; lane < call->lane_count; lane++) {
-        const struct evd_study *study = lane_study(call, lane);
-        if (study == NULL || study->bulk_lock == NULL) continue;
-        char since[EVD_TIME_TEXT_BYTES + 1];
-        evd_time_format(study->bulk_lock->since, since);
-        struct evd_outcome locked = evd_outcome_of(EVD_LOCKED);
-        locked.members = evd_text_print(call->arena, "\"since\":\"%s\"", since);
-        return locked;
-    }
-    return evd_ok();
+    struct evd_outcome outcome = evd_ok();
+    for (size_t lane = 0; lane < call->lane_count && outcome.code == EVD_OK; lane++)
+        outcome = evd_study_refuse_locked(call, lane_study(call, lane));
+    return outcome;
 }
 
 static struct evd_outcome refuse(struct evd_call *call) {
@@ -280,6 +283,20 @@ static bool attempt(struct evd_call *call) {
     return take_effect(call);
 }
 
+void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
+    struct evd_invocation current = {call->command, call->request,    call->state,   call->ids,
+                                     call->caller,  call->membership, call->approved};
+    call->command = other->command;
+    call->request = other->request;
+    call->state = other->state;
+    call->ids = other->ids;
+    call->caller = other->caller;
+    call->membership = other->membership;
+    call->approved = other->approved;
+    call->outer = call->outer == NULL ? other : NULL;
+    *other = current;
+}
+
 static bool attempt_guarded(struct evd_call *call, struct evd_txn *txn) {
     jmp_buf escape;
     call->parts.more = false;
@@ -295,6 +312,7 @@ static bool attempt_guarded(struct evd_call *call, struct evd_txn *txn) {
     case EVD_JUMP_SETTLED: break;
     default: call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY); break;
     }
+    if (call->outer != NULL) evd_call_exchange(call, call->outer); /* a jump left a nested command */
     evd_reads_end(call);
     call->arena->escape = call->attempt_arena.escape = NULL;
     return call->conflicted;

@@ -58,3 +58,11 @@ test('a dry run adds nothing, a file that cannot be read says where, an undone i
   const undone = await client.operations.undoImport(review.project, done.operation.id);
   assert.deepEqual([undone.outcome === 'Done' && undone.operation.counts.removed, await studiesOf(review)], [3, 0]);
 });
+
+test('any operation can be run to its end, after which it cannot be cancelled', async () => {
+  const { review, client } = await setUp();
+  const { stage } = await review.addForm();
+  const done = await client.operations.run('/v1/projects/{project}/stages/{stage}/complete', { path: { project: review.project, stage }, body: {} });
+  assert.ok(done.outcome === 'Done' && done.operation.status === 'succeeded');
+  assert.equal((await client.operations.cancel(review.project, done.operation.id)).outcome, 'AlreadyDecided');
+});

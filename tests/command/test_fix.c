@@ -172,7 +172,7 @@ END_TEST
 
 START_TEST(fix_takes_no_answer_the_sessions_own_form_could_not_have) {
     begin();
-    struct extraction strict = extraction_add(&house, 2, "[{'id':'q1','label':'Short','kind':'text','maxLength':3}]");
+    struct extraction strict = extraction_add(&house, 2, "[{'id':'q1','label':'q1','kind':'text','maxLength':3}]");
     struct reply in_f = extraction_save(&house, shared.f, 1, 1, NULL, "q1", "old", NULL);
     struct reply taken = extraction_save(&house, strict, 1, 2, NULL, "q1", "old", NULL);
     struct reply longer = extraction_save(&house, shared.f, 1, 3, text_of(&in_f, "versionId"), "q1", "much longer",

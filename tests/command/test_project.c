@@ -306,8 +306,8 @@ START_TEST(a_form_is_published_once_for_now) {
     is(by(person(1), &evd_command_get_form_version, ids, NULL), EVD_OK);
     ids.form = house.form;
     is(by(person(1), &evd_command_get_form_version, ids, NULL), EVD_NOT_FOUND); /* of another form */
-    is_refused(publish(form, 2), EVD_REASON_NOT_YET_AVAILABLE);
-    is_refused(publish(form, 1), EVD_REASON_NOT_YET_AVAILABLE);
+    is(publish(form, 2), EVD_STALE_BASE);
+    IS_INVALID(publish(form, 3), "", "draftUnchanged");
     is(publish(person(3), 1), EVD_NOT_FOUND);
     reply_done(&published);
     end();
@@ -316,10 +316,10 @@ END_TEST
 
 /* Stages. */
 
-START_TEST(a_stage_may_bind_a_form_until_it_is_published) {
+START_TEST(a_stage_may_bind_a_form_before_and_after_it_is_published) {
     begin();
     is(by_admin(&evd_command_create_stage, "{\"name\":\"Without a form\"}"), EVD_OK);
-    is_refused(create_stage("Late", house.form), EVD_REASON_NOT_YET_AVAILABLE);
+    is(create_stage("Late", house.form), EVD_OK);
     IS_INVALID(create_stage("Lost", person(3)), "/formId", "unknownForm");
     evd_uuid form = id_in(create_form("{\"target\":1}", TEXT_QUESTION));
     struct evd_ids ids = {.project = house.project, .form = form, .stage = id_in(create_stage("In time", form))};
@@ -421,6 +421,6 @@ EVD_TEST_MAIN("commands: what administrators set up", creating_a_project_needs_t
               a_forms_capacity_is_a_target_and_a_cap_of_at_least_that,
               a_definition_that_breaks_rules_is_refused_with_all_its_errors_before_there_is_a_form,
               a_form_that_no_stage_shows_is_not_published, a_publication_on_an_old_base_is_stale_and_names_both,
-              a_form_is_published_once_for_now, a_stage_may_bind_a_form_until_it_is_published,
+              a_form_is_published_once_for_now, a_stage_may_bind_a_form_before_and_after_it_is_published,
               a_form_is_bound_to_at_most_32_stages, a_stages_times_have_bounds,
               paging_through_a_list_one_by_one_gives_each_once, a_cursor_no_list_gave_is_malformed)

@@ -225,13 +225,6 @@ test('a form without questions is not made, and one that no stage shows is not p
   assert.deepEqual(codes(await review.admin.refused('ValidationFailed', 'POST', `${review.path}/forms/${form}/publications`, { body: { baseVersion: 1 } })), [['', 'noStage']]);
 });
 
-test('what this version cannot do yet is Refused notYetAvailable', async () => {
-  const again = await review.admin.refused('Refused', 'POST', `${review.path}/forms/${review.form}/publications`, { body: { baseVersion: 3 } });
-  assert.equal(again['reason'], 'notYetAvailable');
-  const binding = await review.admin.refused('Refused', 'POST', `${review.path}/stages`, { body: { name: 'Late', formId: review.form } });
-  assert.equal(binding['reason'], 'notYetAvailable');
-});
-
 test('the 33rd stage of a form is SizeLimitExceeded', async () => {
   const form = (await review.admin.post(`${review.path}/forms`, { name: 'Popular', capacity: { target: 1 }, questions })).json.id;
   for (let i = 0; i < 32; i++) assert.equal((await review.admin.post(`${review.path}/stages`, { name: `Stage ${i}`, formId: form })).status, 200);

@@ -1,7 +1,7 @@
 #include "shared.h"
 
-static const char *const questions_of_g = "[{'id':'q1','label':'One','kind':'text'},"
-                                          "{'id':'q2','label':'Two','kind':'text'},"
+static const char *const questions_of_g = "[{'id':'q1','label':'One','shared':true,'kind':'text'},"
+                                          "{'id':'q2','label':'Two','shared':true,'kind':'text'},"
                                           "{'id':'g1','label':'Only here','kind':'text'}]";
 
 struct shared shared_open(struct house *house) {

@@ -43,6 +43,7 @@ enums:
 
 types:
   requested_change:
+    echoed: true
     description: "Exactly one member: the body of the command to run."
     members:
       save: "The body of Save."

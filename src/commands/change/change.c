@@ -8,35 +8,13 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 
-/* The parts of a call that say who asks for what. */
-struct invocation {
-    const struct evd_command *command;
-    void *request, *state;
-    struct evd_ids ids;
-    evd_uuid caller;
-    const struct evd_membership *membership;
-};
-
-/* Switches between the outer command and the requested one. The runtime undoes it if the attempt ends in between. */
-static void exchange(struct evd_call *call, struct invocation *other) {
-    struct invocation current = {call->command, call->request, call->state, call->ids, call->caller, call->membership};
-    call->command = other->command;
-    call->request = other->request;
-    call->state = other->state;
-    call->ids = other->ids;
-    call->caller = other->caller;
-    call->membership = other->membership;
-    call->approved = !call->approved;
-    *other = current;
-}
-
 struct change {
     struct evd_change_request *record; /* new, or a copy; NULL: not found */
     struct evd_requested_change *body; /* as stored; NULL: missing or damaged */
     const struct evd_stage_rules *rules;
     const struct evd_study *study;
-    struct invocation requested; /* command NULL: the change does not hold exactly one */
-    evd_uuid route_stage;        /* that a session command's body names */
+    struct evd_invocation requested; /* command NULL: the change does not hold exactly one */
+    evd_uuid route_stage;            /* that a session command's body names */
 };
 
 #define SESSION_CHANGE(name)                                                                                           \
@@ -65,19 +43,20 @@ static void choose_command(struct change *change, const struct evd_requested_cha
 
 static void requested_read(struct evd_call *call, struct change *change, const struct evd_requested_change *body) {
     const struct evd_change_request *record = change->record;
-    struct invocation *requested = &change->requested;
+    struct evd_invocation *requested = &change->requested;
     choose_command(change, body);
     if (requested->command == NULL) return;
     requested->ids = (struct evd_ids){
         .project = call->ids.project, .stage = record->stage, .study = record->study, .form = record->form};
+    requested->approved = true;
     requested->caller = record->requested_by;
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, requested->caller), &requested->membership);
     EVD_WANT(call, STUDY, record->study, &change->study);
     evd_reader_fetch(call);
-    exchange(call, requested);
+    evd_call_exchange(call, requested);
     call->command->read(call);
     evd_reader_fetch(call);
-    exchange(call, requested);
+    evd_call_exchange(call, requested);
 }
 
 static struct evd_outcome requested_refuse(struct evd_call *call, struct change *change) {
@@ -85,9 +64,9 @@ static struct evd_outcome requested_refuse(struct evd_call *call, struct change 
         return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("The requester's roles do not allow this change."));
     struct evd_outcome outcome = evd_study_refuse_locked(call, change->study);
     if (outcome.code != EVD_OK) return outcome;
-    exchange(call, &change->requested);
+    evd_call_exchange(call, &change->requested);
     outcome = call->command->refuse(call);
-    exchange(call, &change->requested);
+    evd_call_exchange(call, &change->requested);
     return outcome;
 }
 
@@ -260,9 +239,9 @@ static struct evd_outcome approve_refuse(struct evd_call *call) {
 
 static void approve_derive(struct evd_call *call) {
     struct change *change = call->state;
-    exchange(call, &change->requested);
+    evd_call_exchange(call, &change->requested);
     call->command->derive(call);
-    exchange(call, &change->requested);
+    evd_call_exchange(call, &change->requested);
     decide(call, EVD_CHANGE_APPROVED);
 }
 

@@ -64,3 +64,9 @@ struct evd_outcome evd_bound_stages_refuse(const struct evd_call *call, const st
     return (struct evd_outcome){.code = EVD_STAGE_COMPLETED,
                                 .detail = EVD_TEXT("This would change a completed stage. Reopen the stage first.")};
 }
+
+struct evd_outcome evd_arrivals_refuse(const struct evd_workflow *workflow) {
+    for (size_t i = 0; workflow != NULL && i < workflow->count; i++)
+        if (workflow->stages[i].stage->status.value == EVD_STAGE_STATUS_COMPLETING) return evd_outcome_of(EVD_FENCED);
+    return evd_ok();
+}

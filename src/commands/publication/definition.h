@@ -63,6 +63,9 @@ void evd_receipt_of_operation(struct evd_call *call, const struct evd_operation 
 struct evd_outcome evd_bound_stages_refuse(const struct evd_call *call, const struct evd_workflow *workflow,
                                            evd_uuid scope);
 
+/** For commands that add studies: Fenced while a stage is Completing. NULL is fine. */
+struct evd_outcome evd_arrivals_refuse(const struct evd_workflow *workflow);
+
 /** Begin the operation that drains, releases its fence on that head if it has one, and re-evaluates the studies. */
 const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head);
 

@@ -47,8 +47,10 @@ evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publicat
     change.is_profile = head->profile != NULL;
     const struct evd_operation *operation = evd_operation_begin(
         call, &evd_plan_publication, (struct evd_operation_start){.state = &change, .scope = change.head});
-    struct evd_definition_event event = {
-        .operation = operation->base.id, .seq = change.seq, .policy = evd_policy_set(call, head, change.seq, policy)};
+    struct evd_definition_event event = {.operation = operation->base.id,
+                                         .seq = change.seq,
+                                         .mappings = {change.mappings.items, change.mappings.count},
+                                         .policy = evd_policy_set(call, head, change.seq, policy)};
     *head->fence = evd_fence_new(call, operation);
     if (head->form != NULL) head->form->paused_until = operation->stalls_at;
     evd_head_write(call, head);

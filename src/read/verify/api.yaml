@@ -13,7 +13,7 @@ operations:
 types:
   verification_summary:
     description: What was looked at, and how much did not fit.
-    members: {revisions: "Answers, each time one was changed.", forms: Forms., stages: Stages., studies: "Studies that are listed.", operations: Imports and their undoing.}
+    members: {warnings: "Consistent but suspect: different questions that share one answer.", revisions: "Answers, each time one was changed.", forms: Forms., stages: Stages., studies: "Studies that are listed.", operations: Imports and their undoing.}
   verification_line:
     description: A finding, or, the last line, the summary.
     members: {id: The record's id.}

@@ -91,6 +91,7 @@ const struct evd_verify_part evd_verify_forms = {forms_read, forms_judge};
 struct stage_parts {
     const struct evd_settings_version *settings;
     const struct evd_form *form;
+    const struct evd_profile *profile, *required;
 };
 
 static evd_uuid settings_id(const struct evd_call *call, const struct evd_stage *stage) {
@@ -103,8 +104,12 @@ static void stages_read(struct evd_call *call, struct evd_verification *verifica
     for (size_t i = 0; i < page->count; i++)
         EVD_WANT(call, SETTINGS_VERSION, settings_id(call, page->records[i]), &found[i].settings);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < page->count; i++)
-        if (found[i].settings != NULL) EVD_WANT(call, FORM, found[i].settings->form, &found[i].form);
+    for (size_t i = 0; i < page->count; i++) {
+        if (found[i].settings == NULL) continue;
+        EVD_WANT(call, FORM, found[i].settings->form, &found[i].form);
+        EVD_WANT(call, PROFILE, found[i].settings->profile, &found[i].profile);
+        EVD_WANT(call, PROFILE, found[i].settings->requires_include, &found[i].required);
+    }
     evd_reader_fetch(call);
 }
 
@@ -118,6 +123,14 @@ static void judge_stage(struct evd_call *call, const struct evd_stage *stage, co
     evd_uuid id = settings_id(call, stage);
     if (!evd_verify_there(call, EVD_CHECK_BINDING, EVD_IN_SETTINGS_VERSION, id, found->settings)) return;
     (void)evd_verify_same(call, EVD_CHECK_BINDING, EVD_IN_SETTINGS_VERSION, id, stage->base.id, found->settings->stage);
+    if (stage->status.value == EVD_STAGE_STATUS_COMPLETING && stage->fence == NULL)
+        evd_verify_note(call, EVD_CHECK_OPERATION, EVD_IN_STAGE, stage->base.id,
+                        EVD_TEXT("a fence while it is Completing"), EVD_TEXT("none"));
+    if (!evd_uuid_is_nil(found->settings->profile))
+        (void)evd_verify_there(call, EVD_CHECK_BINDING, EVD_IN_PROFILE, found->settings->profile, found->profile);
+    if (!evd_uuid_is_nil(found->settings->requires_include))
+        (void)evd_verify_there(call, EVD_CHECK_BINDING, EVD_IN_PROFILE, found->settings->requires_include,
+                               found->required);
     if (evd_uuid_is_nil(found->settings->form)) return;
     if (!evd_verify_there(call, EVD_CHECK_BINDING, EVD_IN_FORM, found->settings->form, found->form)) return;
     if (!binds(found->form, stage->base.id))

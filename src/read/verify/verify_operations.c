@@ -52,6 +52,7 @@ const struct evd_verify_part evd_verify_exposures = {exposures_read, exposures_j
 struct operation_parts {
     const struct evd_command_ledger *ledger;
     const struct evd_open_operation *open;
+    const struct evd_operation_scope *scope;
 };
 
 static void operations_read(struct evd_call *call, struct evd_verification *verification) {
@@ -62,6 +63,7 @@ static void operations_read(struct evd_call *call, struct evd_verification *veri
         const struct evd_operation *operation = page->records[i];
         EVD_WANT(call, COMMAND_LEDGER, evd_ledger_id(call->ids.project, operation->command_id), &found[i].ledger);
         EVD_WANT(call, OPEN_OPERATION, operation->base.id, &found[i].open);
+        EVD_WANT(call, OPERATION_SCOPE, operation->scope, &found[i].scope);
     }
     evd_reader_fetch(call);
 }
@@ -81,6 +83,11 @@ static void operations_judge(struct evd_call *call, struct evd_verification *ver
         if (is_running(operation) && found[i].open == NULL)
             evd_verify_note(call, EVD_CHECK_OPERATION, EVD_IN_OPERATION, operation->base.id,
                             EVD_TEXT("registered as open while it runs"), EVD_TEXT("not registered"));
+        bool holds_scope = found[i].scope != NULL && evd_uuid_equal(found[i].scope->operation, operation->base.id);
+        if (!evd_uuid_is_nil(operation->scope) && holds_scope != is_running(operation))
+            evd_verify_note(call, EVD_CHECK_OPERATION, EVD_IN_OPERATION, operation->base.id,
+                            EVD_TEXT("its scope held exactly while it runs"),
+                            holds_scope ? EVD_TEXT("held") : EVD_TEXT("not held"));
         evd_verify_pass(verification, &requested, 1, operation->base.id);
         verification->sum.operations++;
     }

@@ -74,15 +74,24 @@ static void judge_head(struct evd_call *call, const struct evd_form_session *hea
                         EVD_TEXT("a stamp not before its sessions' versions"), EVD_TEXT("an earlier one"));
 }
 
-/* The entry as it would be under the definitions the stored one was evaluated under, if they ever were in force. */
+static bool awaits_sweep(const struct evd_form_summary *stored, const struct evd_form *form) {
+    const struct evd_definition_vector *under = stored == NULL ? NULL : stored->evaluated_under;
+    return under != NULL && !evd_summary_is_current(stored, form) && under->form_seq <= form->published_seq &&
+           under->binding_seq <= form->binding_seq && under->policy_generation <= form->policy_generation;
+}
+
+/* For an entry that a sweep has yet to reach, what depended on the earlier policy and target is taken as stored. */
 static const struct evd_form_summary *recompute(struct evd_call *call, const struct evd_form *form,
                                                 const struct evd_form_summary *stored,
                                                 const struct evd_form_session *const *heads, size_t count) {
-    struct evd_form then = *form;
-    const struct evd_definition_vector *under = stored == NULL ? NULL : stored->evaluated_under;
-    if (under != NULL && under->form_seq <= form->published_seq) then.published_seq = under->form_seq;
-    if (under != NULL && under->binding_seq <= form->binding_seq) then.binding_seq = under->binding_seq;
-    return evd_summary_of_form(&then, heads, count, evd_call_arena(call));
+    struct evd_form_summary *entry = evd_summary_of_form(form, heads, count, evd_call_arena(call));
+    if (!awaits_sweep(stored, form)) return entry;
+    entry->evaluated_under = stored->evaluated_under;
+    entry->qualifying = stored->qualifying;
+    entry->ready = stored->ready;
+    for (size_t i = 0; i < entry->members.count && i < stored->members.count; i++)
+        entry->members.items[i].standing = stored->members.items[i].standing;
+    return entry;
 }
 
 static bool same_struct(struct evd_call *call, const struct evd_type *type, const void *a, const void *b) {
@@ -125,6 +134,7 @@ static void judge_summary(struct evd_call *call, const struct evd_form_session *
                         stored == NULL ? EVD_TEXT("nothing") : EVD_TEXT("something else"));
         return;
     }
+    if (awaits_sweep(stored, found->form)) return; /* its stages may have changed */
     const struct evd_canonical_summary *whole =
         evd_summary_with(study->summary, found->form, computed, evd_call_arena(call));
     if (!same_projections(call, heads[0]->form, study->summary, whole))

@@ -3,6 +3,7 @@
  * that made it. Of the pins only those are followed that the base version does not have: the base was looked at too.
  */
 #include "evidenced/domain/answer.h"
+#include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
 #include "read/verify/verify.h"
 
@@ -222,7 +223,8 @@ static void judge_head(struct evd_call *call, const struct evd_form_session_vers
     if (!evd_verify_there(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_HEAD, id, head)) return;
     if (head->scope.value == EVD_SCOPE_AUTHOR)
         (void)evd_verify_same(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_HEAD, id,
-                              evd_author_head_id(call->ids.project, version->study, head->author, found->pin.context),
+                              evd_author_head_id(call->ids.project, version->study, head->author,
+                                                 evd_head_context(head->answer_namespace, found->pin.context)),
                               id);
     if (!evd_verify_there(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_REVISION, head->current_revision, found->current))
         return;

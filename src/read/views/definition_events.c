@@ -7,14 +7,16 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
     const struct evd_definition_event *event = (const struct evd_definition_event *)record;
     (void)call;
     (void)at;
-    *(struct evd_definition_event_view *)ret_item = (struct evd_definition_event_view){.kind = event->kind,
-                                                                                       .scope = event->scope,
-                                                                                       .actor = event->actor,
-                                                                                       .at = event->at,
-                                                                                       .operation = event->operation,
-                                                                                       .seq = event->seq,
-                                                                                       .policy = event->policy,
-                                                                                       .reason = event->reason};
+    *(struct evd_definition_event_view *)ret_item =
+        (struct evd_definition_event_view){.kind = event->kind,
+                                           .scope = event->scope,
+                                           .actor = event->actor,
+                                           .at = event->at,
+                                           .operation = event->operation,
+                                           .seq = event->seq,
+                                           .policy = event->policy,
+                                           .mappings = {event->mappings.items, event->mappings.count},
+                                           .reason = event->reason};
 }
 
 static const struct evd_list_view events = {

@@ -1,0 +1,35 @@
+// An administrator's changes to a review's definitions, followed to their end.
+import assert from 'node:assert/strict';
+import type { Caller, Schemas } from './caller.js';
+import type { Review } from './review.js';
+
+export async function posted(caller: Caller, path: string, body?: unknown): Promise<any> {
+  const { status, json, text } = await caller.finish(path, { body });
+  assert.equal(status, 200, text);
+  return json;
+}
+
+export const read = async (review: Review, path: string): Promise<any> => (await review.admin.get(review.path + path)).json;
+
+/** The newest operation, once none is running. */
+export async function settled(review: Review): Promise<any> {
+  for (;;) {
+    const { items } = await read(review, '/operations');
+    if (items.every((operation: any) => operation.status !== 'running')) return items[0];
+  }
+}
+
+/** Returns the form's new `version`. */
+export async function edit(review: Review, questions: Schemas['QuestionInput'][], form = review.form): Promise<number> {
+  const { version } = await read(review, `/forms/${form}`);
+  return (await posted(review.admin, `${review.path}/forms/${form}/draft`, { baseVersion: version, questions })).version;
+}
+
+export async function republish(review: Review, questions: Schemas['QuestionInput'][], options = {}, form = review.form): Promise<any> {
+  const baseVersion = await edit(review, questions, form);
+  const receipt = await posted(review.admin, `${review.path}/forms/${form}/publications`, { baseVersion, ...options });
+  assert.equal((await settled(review)).status, 'succeeded');
+  return receipt;
+}
+
+export const summary = async (review: Review, study = 0): Promise<any> => (await read(review, `/studies/${review.studies[study]}`)).forms[0];
