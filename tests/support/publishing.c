@@ -23,32 +23,32 @@ static const struct {
     unsigned store_calls;
     bool leaves_running;
 } script[] = {
-    {&evd_command_edit_form, "{'baseVersion':3,'questions':[{'id':'arm','label':'Group','kind':'unit'}]}", 0, false},
-    {&evd_command_get_form_changes, NULL, 0, false},
-    {&evd_command_preview_form, NULL, 0, false},
-    {&evd_command_publish_form, "{'baseVersion':5}", 0, false},
-    {&evd_command_revise_form_policy, POLICY, 0, false},
-    {&evd_command_edit_profile, "{'baseVersion':3,'definition':{'agreement':{'mode':'single'}}}", 0, false},
-    {&evd_command_preview_profile, NULL, 0, false},
-    {&evd_command_publish_profile, "{'baseVersion':5}", 0, false},
-    {&evd_command_revise_profile_policy, POLICY, 0, false},
-    {&evd_command_rename_project, "{'name':'N'}", 0, false},
-    {&evd_command_rename_form, "{'name':'N'}", 0, false},
-    {&evd_command_rename_stage, "{'name':'N'}", 0, false},
-    {&evd_command_publish_stage_settings, "{'baseVersion':1,'capacity':{'target':2}}", 0, false},
-    {&evd_command_complete_stage, "{}", 0, true},
-    {&evd_command_list_fences, NULL, 0, true},
-    {&evd_command_cancel_operation, NULL, 0, true},
-    {&evd_command_release_fence, NULL, 0, false},
-    {&evd_command_complete_stage, "{'force':true}", 0, false},
-    {&evd_command_request_change, CHANGE, 0, false},
-    {&evd_command_reject_change, "{}", 0, false},
-    {&evd_command_request_change, CHANGE, 0, false},
-    {&evd_command_list_change_requests, NULL, 0, false},
-    {&evd_command_get_change_request, NULL, 0, false},
-    {&evd_command_approve_change, "{}", 0, false},
-    {&evd_command_reopen_stage, "{'reason':'R'}", 0, false},
-    {&evd_command_list_definition_events, NULL, 0, false},
+    {&evd_command_edit_form, "{'baseVersion':3,'questions':[{'id':'arm','label':'Group','kind':'unit'}]}", 7, false},
+    {&evd_command_get_form_changes, NULL, 3, false},
+    {&evd_command_preview_form, NULL, 17, false},
+    {&evd_command_publish_form, "{'baseVersion':5}", 22, false},
+    {&evd_command_revise_form_policy, POLICY, 15, false},
+    {&evd_command_edit_profile, "{'baseVersion':3,'definition':{'agreement':{'mode':'single'}}}", 5, false},
+    {&evd_command_preview_profile, NULL, 14, false},
+    {&evd_command_publish_profile, "{'baseVersion':5}", 17, false},
+    {&evd_command_revise_profile_policy, POLICY, 15, false},
+    {&evd_command_rename_project, "{'name':'N'}", 10, false},
+    {&evd_command_rename_form, "{'name':'N'}", 5, false},
+    {&evd_command_rename_stage, "{'name':'N'}", 5, false},
+    {&evd_command_publish_stage_settings, "{'baseVersion':1,'capacity':{'target':2}}", 14, false},
+    {&evd_command_complete_stage, "{}", 7, true},
+    {&evd_command_list_fences, NULL, 6, true},
+    {&evd_command_cancel_operation, NULL, 5, true},
+    {&evd_command_release_fence, NULL, 8, false},
+    {&evd_command_complete_stage, "{'force':true}", 7, false},
+    {&evd_command_request_change, CHANGE, 11, false},
+    {&evd_command_reject_change, "{}", 5, false},
+    {&evd_command_request_change, CHANGE, 11, false},
+    {&evd_command_list_change_requests, NULL, 3, false},
+    {&evd_command_get_change_request, NULL, 3, false},
+    {&evd_command_approve_change, "{}", 17, false},
+    {&evd_command_reopen_stage, "{'reason':'R'}", 6, false},
+    {&evd_command_list_definition_events, NULL, 2, false},
 };
 
 static void expect_store_calls(struct house *house, size_t at) {
@@ -56,11 +56,8 @@ static void expect_store_calls(struct house *house, size_t at) {
     unsigned count = 0;
     for (const char *line = strchr(calls, '\n'); line != NULL; line = strchr(line + 1, '\n'))
         count++;
-    printf("BUDGET %u\n", count);
-    fflush(stdout);
-    if (0) // TMP
-        ck_assert_msg(count == script[at].store_calls, "%s made %u store calls:\n%s", script[at].command->name, count,
-                      calls);
+    ck_assert_msg(count == script[at].store_calls, "%s made %u store calls:\n%s", script[at].command->name, count,
+                  calls);
 }
 
 void publishing_run_all(struct house *house, struct evd_ids ids, void (*budgeted)(const struct evd_command *)) {
