@@ -47,8 +47,11 @@ const components = { schemas: {}, parameters: {}, responses: {}, headers: {}, se
 
 const asked = new Set(), answered = new Set();
 
+// A request body that a response repeats keeps its one schema, and so do the types in it.
+const isEchoed = type => prose.types[type]?.echoed === true;
+
 function collect(type, into) {
-  if (type === null || into.has(type)) return;
+  if (type === null || into.has(type) || (into === answered && isEchoed(type))) return;
   into.add(type);
   for (const field of tables.types[type]) collect(field.of, into);
 }
@@ -96,7 +99,7 @@ function value(field, request) {
     case 'number': return number(field);
     case 'string': return text(field.max);
     case 'enum': return enumeration(field.names);
-    case 'nest': return structure(field.of, request);
+    case 'nest': return structure(field.of, request || isEchoed(field.of));
     case 'list': return { type: 'array', maxItems: field.max, items: structure(field.of, request) };
     case 'strings': return { type: 'array', maxItems: field.max, items: text(field.maxBytes) };
     case 'uuids': return { type: 'array', maxItems: field.max, items: { type: 'string', format: 'uuid' } };

@@ -304,7 +304,7 @@ types:
     members: {version: The record's version after this.}
 
 enums:
-  operation_kind: "`import` brings studies in, `importUndo` takes those of an import away again."
+  operation_kind: "`publication`, `publicationPreview` and `stageCompletion` are begun by those commands, `reevaluation` by a change of policy, settings or bindings. `import` brings studies in, `importUndo` takes those of an import away again."
   operation_phase: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`: adding studies; `undoing`: taking them away; `draining`: waiting for commands in flight; `verifying`: checking that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and still trying; `settled`: over."
   operation_status: "`running`, `succeeded`, or `refused`: nothing of it holds but what `stayed`."
   draft_event_kind: "What was done to a draft besides typing: taken over by another tab, emptied, released by an administrator; a kept copy adopted or thrown away."
@@ -352,12 +352,13 @@ outcomes:
         tab wrote since, or leaves one out: send the whole content with PUT and `writeSeq` plus one.
       - `draftLease`: somebody else took the draft over meanwhile (TakeOverDraft).
       - `form`: the form moved since the publisher looked at it (PublishForm).
+      - `policy`, `settings`: the publication policy or the stage's settings changed since the administrator looked.
       - `metadata`: the study's fields were corrected since the person looked at them (CorrectStudy).
     do: |
       Keep what was typed. Load what is current, show both, let the person decide, then send a new request with the new
       base and a new `Idempotency-Key`. Never put the current base in without asking: that overwrites somebody's work.
     members:
-      base: {type: string, enum: [session, decision, votes, profile, profileVersion, batchPlan, answers, formVersion, draft, draftSequence, draftLease, form, metadata], description: Which base moved.}
+      base: {type: string, enum: [session, decision, votes, profile, profileVersion, batchPlan, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata], description: Which base moved.}
       declared: {type: [string, integer, "null"], description: "The base the request declared: an id, for `form`, `formVersion` and `metadata` a number. Null: none."}
       current: {type: [string, integer, "null"], description: "The base as it is now. Null: there is none."}
       answers:
@@ -398,7 +399,7 @@ outcomes:
       `reason` says which rule:
 
       - `permission`: the member's roles do not allow it, or the token lacks the scope.
-      - `notYetAvailable`: this version of the service cannot do it yet, for example a second publication.
+      - `notYetAvailable`: the configured store does not support it, for example a backup on MongoDB.
       - `writerFloor`: a newer version of the service wrote records this one does not fully know; it will not write over them.
         Or an older version is still at work beside this one while the service is updated; that passes, and `detail` says so.
       - `admission`: the stage has nothing published, or the reviewer has too many unfinished studies.

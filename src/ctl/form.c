@@ -2,7 +2,7 @@
  * Forms. Publishing a file is up to three kinds of command in a row, each under a key of its own derived from the
  * run's; so a run that broke in the middle is repeated whole with --key, and goes on where it stopped.
  */
-#include "body.h"
+#include "definition.h"
 #include "form_file.h"
 
 #include "evidenced/base/limits.h"
@@ -77,23 +77,14 @@ static enum evd_ctl_exit look_up(struct evd_ctl *ctl, const char *form, json_int
 }
 
 static enum evd_ctl_exit publish(struct evd_ctl *ctl, const char *form, json_int_t version) {
-    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_PUBLISH_FORM, form, "publish");
-    struct evd_ctl_answer answer;
-    enum evd_ctl_exit status = evd_ctl_send(ctl, &call, json_pack("{s:I}", "baseVersion", version), &answer);
-    if (status != EVD_CTL_DONE) return status;
-    if (!evd_ctl_print_json(ctl, &answer))
-        print_made("formVersion", evd_ctl_cell(ctl, answer.json, "formVersion").bytes);
-    evd_ctl_answer_done(&answer);
-    return EVD_CTL_DONE;
+    return evd_ctl_publish(ctl, EVD_CTL_PATH_PUBLISH_FORM, form, version, "formVersion");
 }
 
 static enum evd_ctl_exit publish_existing(struct evd_ctl *ctl, const char *form) {
-    json_int_t version = (json_int_t)evd_ctl_number(ctl, EVD_CTL_OPTION_BASE_VERSION, 0), published = 0;
+    json_int_t version = 0;
     enum evd_ctl_exit status = create_stages(ctl, form);
-    if (status == EVD_CTL_DONE && version == 0) status = look_up(ctl, form, &version, &published);
-    if (status != EVD_CTL_DONE) return status;
-    ctl->repeat = evd_text_print(&ctl->arena, " --base-version %lld", (long long)version).bytes;
-    return publish(ctl, form, version);
+    if (status == EVD_CTL_DONE) status = evd_ctl_base(ctl, EVD_CTL_PATH_GET_FORM, form, "version", &version);
+    return status == EVD_CTL_DONE ? publish(ctl, form, version) : status;
 }
 
 /* A form made here that is published already was published by an earlier try with the same key. */
@@ -130,13 +121,12 @@ const struct evd_ctl_verb evd_ctl_verb_form_publish = {
     .operand = EVD_CTL_OPERAND_FILE,
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(STAGE) |
-             EVD_CTL_TAKES(BASE_VERSION),
+             EVD_CTL_TAKES(BASE_VERSION) | EVD_CTL_POLICY_OPTIONS | EVD_CTL_TAKES(PREVIEW_DIGEST) |
+             EVD_CTL_TAKES(MAP_OPTION),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Create a form from FILE, with its stages, and publish it; or publish --form.",
-    .details =
-        "Reviewers reach a form through a stage, and its first publication settles which: name them all with "
-        "--stage; those of --form may be there before. What breaks in the middle goes on where it stopped when it is "
-        "repeated with the --key that is told then. " FORM_IN_FILE,
+    .details = "A stage must bind the form. To publish a later version, use `form edit` and then --form. An "
+               "interrupted run resumes when it is repeated with the --key that it prints. " FORM_IN_FILE,
     .example = "evidencectl form publish form.json --stage 'Full text'",
     .run = publish_either,
 };

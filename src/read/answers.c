@@ -40,6 +40,10 @@ void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers
                  evd_author_head_id(call->ids.project, study, author, answers->pins.items[i].context),
                  &answers->heads[i]);
     evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) /* a store call only for heads that are in a namespace */
+        if (answers->revisions[i] != NULL)
+            EVD_WANT(call, ANNOTATION_HEAD, answers->revisions[i]->head, &answers->heads[i]);
+    evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
         if (has_current(answers, i))
             EVD_WANT(call, ANNOTATION_REVISION, answers->heads[i]->current_revision, &answers->current[i]);

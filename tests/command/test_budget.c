@@ -5,6 +5,7 @@
  */
 #include "../support/calls.h"
 #include "../support/extraction.h"
+#include "../support/publishing.h"
 #include "../support/screening.h"
 #include "../support/typist.h"
 
@@ -128,9 +129,14 @@ static void pin_forms_and_stages(void) {
                                                  "get membership 1\n"
                                                  "get commandLedger 1\n"
                                                  "get form 1\n"
+                                                 "get stage 1\n"
+                                                 "get profile 1\n"
+                                                 "get definitionGuard 1\n"
                                                  "get formDraft 1\n"
+                                                 "scan form 1\n"
                                                  "insert commandLedger 1\n"
                                                  "insert formVersion 1\n"
+                                                 "insert definitionGuard 1\n"
                                                  "replace form 1\n"),
                                              "formVersionId");
     pin_view(&evd_command_get_form, ids, person(1), "get membership 1\nget form 1\nget formDraft 1\n");
@@ -496,7 +502,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_exposures();
     pin_exports();
     pin_drafts();
-    (void)screening_run_all(&house, mark_pinned);
+    publishing_run_all(&house, screening_run_all(&house, mark_pinned), mark_pinned);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(is_pinned(table[i]), "the budget of %s is nowhere", table[i]->name);
     house_close(&house);

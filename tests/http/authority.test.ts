@@ -77,6 +77,11 @@ const rights: [Role[], string[]][] = [
     'getSession', 'listSessionVersions', 'getSessionVersion', 'getSessionChanges', 'getSessionById', 'listSessionVersionsById', 'getSessionVersionById', 'getSessionChangesById',
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
+  [['admin'], [
+    'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'listFences', 'releaseFence',
+    'listDefinitionEvents', 'publishStageSettings', 'completeStage', 'reopenStage', 'approveChange', 'cancelOperation',
+  ]],
   [['reviewer'], ['nextStudy', 'claimStudy', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'completeAndDecide', 'duplicateUnit']],
   [['admin', 'reconciler'], ['listClaims', 'listConflicts', 'listOutcomes', 'adjudicate']],
   [['admin'], ['releaseClaim', 'openBatch', 'listPoolEvents', 'createProfile', 'editProfile', 'publishProfile']],

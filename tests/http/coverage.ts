@@ -9,9 +9,10 @@ const succeeded = new Set(seen.filter(line => / 20[02]$/.test(line)).map(line =>
 
 const elsewhere = new Set([
   'RetryableConflict', 'OutcomeUnknown', 'StoreUnavailable', 'StoreFull', 'StoreCorrupt', 'ClockDrift', 'OutOfMemory', // faults
-  'Locked', 'PublicationInProgress', 'Fenced', 'StageCompleted', 'FormVersionNotRenderable', // no operation of this version brings them about
+  'Locked', 'FormVersionNotRenderable', // no operation of this version brings them about
+  'PublicationInProgress', 'Fenced', // too brief to provoke here: tests/command/test_fences.c
 ]);
-const operationsElsewhere = new Set(['upgrade']); // needs a second publication, which is not there yet
+const operationsElsewhere = new Set(['cancelOperation', 'releaseFence']); // likewise
 const described = new Set(operations.flatMap(({ operation }) => operation['x-outcomes'] ?? []));
 const edge = ['Unauthenticated', 'MethodNotAllowed', 'LengthRequired', 'BodyTooLarge', 'PathTooLong', 'UnsupportedMediaType', 'Busy', 'HeadersTooLarge', 'NotImplemented', 'Draining'];
 

@@ -72,7 +72,7 @@ static void set_up(struct run *run) {
     step(run, &evd_command_create_profile, 0, 4, json_of("{'name':'P'," DEFINITION "}"));
     ids->profile = imports_id(&run->last, "id");
     step(run, &evd_command_edit_profile, 0, 5, json_of("{'baseVersion':1," DEFINITION "}"));
-    step(run, &evd_command_publish_profile, 0, 6, json_of("{'baseVersion':2}"));
+    step(run, &evd_command_publish_profile, 0, 8, json_of("{'baseVersion':2}"));
     step(run, &evd_command_list_profiles, 1, 3, NULL);
     ids->version = imports_id(step(run, &evd_command_get_profile, 1, 3, NULL), "publishedVersionId");
     step(run, &evd_command_get_profile_version, 1, 2, NULL);

@@ -2,7 +2,7 @@
 import { attempt, type Patience } from './attempts.js';
 import type { CommandOptions, Commands, Result } from './commands.js';
 import { pause } from './environment.js';
-import type { AnyProblem, Schemas } from './types.js';
+import type { AnswerOf, AnyProblem, OperationOf, PathOf, RequestOf, Schemas } from './types.js';
 import { pathOf, retryAfterOf, type Wire } from './wire.js';
 
 export type OperationView = Schemas['OperationView'];
@@ -38,6 +38,9 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
   /** Where the file comes from, as `Embase, 2026-03-01`; the operation keeps it beside its counts. */
   source?: string;
 };
+
+/** The paths whose POST begins an operation. */
+type OperationPath = { [P in PathOf<'post'>]: AnswerOf<OperationOf<P, 'post'>> extends OperationView ? P : never }[PathOf<'post'>];
 
 const UPLOAD_MS = 10 * 60_000;
 const POLL_MS = 1_000;
@@ -88,6 +91,20 @@ export class Operations {
     const path = pathOf('/v1/projects/{project}/imports/{operation}/undo', { project, operation });
     const begun: Result<OperationView> = await this.#commands.sendAs('POST', path, null, options);
     return this.#toTheEnd(project, begun, options);
+  }
+
+  /** Begin any operation, such as a preview, a settings change or a stage completion, and follow it to its end. */
+  async run<P extends OperationPath>(
+    template: P, request: RequestOf<OperationOf<P, 'post'>> & { path: { project: string } }, options: FollowOptions & CommandOptions = {},
+  ): Promise<OperationResult> {
+    const begun = await this.#commands.send('post', template, request, options);
+    return this.#toTheEnd(request.path.project, begun as Result<OperationView>, options);
+  }
+
+  /** Cancel an operation, and follow its rollback to the end. */
+  async cancel(project: string, operation: string, options: FollowOptions = {}): Promise<OperationResult> {
+    const sent = await this.#commands.send('post', '/v1/projects/{project}/operations/{operation}/cancel', { path: { project, operation } }, options);
+    return sent.outcome === 'Done' ? this.follow(project, operation, options) : sent;
   }
 
   /** Until it is settled, however long that takes; until the signal, or nobody answers any more. */

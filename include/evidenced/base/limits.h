@@ -46,6 +46,9 @@
 #define EVD_LIMIT_OPTIONS         500
 #define EVD_LIMIT_QUESTION_DEPTH  10
 #define EVD_LIMIT_BOUND_STAGES    32
+#define EVD_LIMIT_NAMESPACES      20000 /* removed or colliding question ids of one form */
+#define EVD_LIMIT_BLOCKERS        100   /* listed by a stage completion; the count is always whole */
+#define EVD_LIMIT_REASON_BYTES    4000
 #define EVD_LIMIT_POLICIES        500 /* publications of one form or profile after its first */
 #define EVD_LIMIT_CAPACITY        100
 #define EVD_LIMIT_PROJECT_MEMBERS 2000

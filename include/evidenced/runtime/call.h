@@ -143,9 +143,10 @@ struct evd_call {
 
     /* The runtime's own. */
     struct evd_runtime *runtime;
-    struct json_t *parsed; /* the body, only while it is being read */
-    bool conflicted;       /* the attempt lost a race and is to be run again */
-    struct evd_task task;  /* when it can go on again */
+    struct evd_invocation *outer; /* while a nested command runs: see evd_call_exchange */
+    struct json_t *parsed;        /* the body, only while it is being read */
+    bool conflicted;              /* the attempt lost a race and is to be run again */
+    struct evd_task task;         /* when it can go on again */
     evd_uuid lane_studies[EVD_COMMAND_LANES];
     size_t lane_count, lanes_held;
     struct evd_call *next_in_lane, *next_waiting;
@@ -185,6 +186,24 @@ static inline void evd_call_continue(struct evd_call *call) {
 }
 
 #define EVD_CALL_STATE(call, type) ((struct type *)((call)->state = EVD_NEW(evd_call_arena(call), struct type)))
+
+/* The parts of a call that say who asks for what. */
+struct evd_invocation {
+    const struct evd_command *command;
+    void *request, *state;
+    struct evd_ids ids;
+    evd_uuid caller;
+    const struct evd_membership *membership;
+    bool approved;
+};
+
+/** Switch to a nested command, to run one of its hooks, and back by calling again. `other` is in the attempt's arena.
+ */
+void evd_call_exchange(struct evd_call *call, struct evd_invocation *other);
+
+/** Locked when a bulk update holds the study (NULL is fine). The runtime checks the studies of a call's lanes itself.
+ */
+struct evd_outcome evd_study_refuse_locked(const struct evd_call *call, const struct evd_study *study);
 
 /** Render `view` of that type as the call's receipt. */
 void evd_call_receipt(struct evd_call *call, const struct evd_type *type, const void *view);

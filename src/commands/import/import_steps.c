@@ -2,6 +2,7 @@
  * An import's steps forward: judge a batch, report what was found of it, apply it.
  */
 #include "commands/import/import.h"
+#include "commands/publication/definition.h"
 
 struct import_step {
     struct evd_batch_reads reads;
@@ -35,7 +36,9 @@ static void judge_read(struct evd_call *call) {
 }
 
 static struct evd_outcome step_refuse(struct evd_call *call) {
-    return evd_batch_refuse(call, &((const struct import_step *)call->state)->reads);
+    const struct import_step *state = call->state;
+    struct evd_outcome outcome = evd_batch_refuse(call, &state->reads);
+    return outcome.code == EVD_OK ? evd_arrivals_refuse(state->rows.workflow) : outcome;
 }
 
 /* The findings are kept in memory, not written. */

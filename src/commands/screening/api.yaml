@@ -35,9 +35,10 @@ operations:
     tag: Screening
     summary: Publish a profile
     description: |
-      Makes the draft the profile's first version.
+      Makes the draft the profile's next version. After the first, `policy.completed` says whether earlier votes still count,
+      and the operation `operationId` re-evaluates the outcomes.
     request: {baseVersion: 1}
-    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 2}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 2, publishedVersion: 1}
   GetProfileVersion:
     tag: Screening
     summary: Read a published version of a profile

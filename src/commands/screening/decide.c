@@ -28,6 +28,7 @@ static void read_decision(struct evd_call *call, struct deciding *state) {
     decision->study = call->ids.study;
     decision->profile = state->at.rules->profile->base.id;
     decision->route_stage = state->at.rules->stage->base.id;
+    decision->preview_seq = state->at.rules->profile->preview_seq;
     decision->author = call->caller;
     decision->command_id = call->command_id;
     decision->decided_at = call->now_ms;

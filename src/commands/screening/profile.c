@@ -1,6 +1,5 @@
-/* Screening profiles: creation, the draft, and the first publication. */
-#include "commands/screening/profile.h"
-
+/* Screening profiles: creation and the draft. */
+#include "commands/support.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/records/keys.h"
 
@@ -66,40 +65,4 @@ const struct evd_command evd_command_edit_profile = {
     .read = head_read,
     .refuse = edit_refuse,
     .derive = edit_derive,
-};
-
-evd_uuid evd_profile_publish(struct evd_call *call, struct evd_profile *profile) {
-    struct evd_profile_version version = {.profile = profile->base.id,
-                                          .seq = ++profile->published_seq,
-                                          .definition = profile->draft,
-                                          .published_by = call->caller,
-                                          .published_at = call->now_ms};
-    version.base.id = evd_profile_version_id(profile, version.seq);
-    profile->agreement = profile->draft->agreement;
-    profile->draft = NULL;
-    EVD_INSERT_RECORD(call, profile_version, &version);
-    EVD_REPLACE_RECORD(call, profile, profile);
-    return version.base.id;
-}
-
-static struct evd_outcome publish_refuse(struct evd_call *call) {
-    const struct evd_publish_profile_request *request = call->request;
-    const struct evd_profile *profile = call->state;
-    struct evd_outcome outcome = refuse_head(call, request->base_version);
-    if (outcome.code != EVD_OK || profile->published_seq == 0) return outcome;
-    return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This profile already has its first version."));
-}
-
-static void publish_derive(struct evd_call *call) {
-    struct evd_profile *profile = EVD_CHANGE(call, profile, call->state);
-    (void)evd_profile_publish(call, profile);
-    evd_receipt_of_record(call, &profile->base);
-}
-
-const struct evd_command evd_command_publish_profile = {
-    PROFILE_COMMAND("PublishProfile", "/{profile}/publications", publish_profile_request),
-    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STALE_BASE),
-    .read = head_read,
-    .refuse = publish_refuse,
-    .derive = publish_derive,
 };

@@ -3,6 +3,7 @@
  * the same author made of them. Domain page §2.
  */
 #include "commands/session/session.h"
+#include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
 
 struct fix {
@@ -41,7 +42,9 @@ static void want_heads(struct evd_call *call) {
         state->asked[i].path.count = given->path.count;
         answer->asked = &state->asked[i];
         answer->context = evd_answer_context(given->question, given->path.items, given->path.count);
-        answer->head_id = evd_author_head_id(call->ids.project, call->ids.study, call->caller, answer->context);
+        answer->answer_namespace = evd_question_namespace(state->read.definition, given->question);
+        answer->head_id = evd_author_head_id(call->ids.project, call->ids.study, call->caller,
+                                             evd_head_context(answer->answer_namespace, answer->context));
         EVD_WANT(call, ANNOTATION_HEAD, answer->head_id, &answer->head);
     }
     evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
@@ -61,7 +64,7 @@ static void want_values(struct evd_call *call) {
         if (moved) EVD_WANT(call, ANNOTATION_REVISION, request->answers.items[i].revision, &state->declared[i]);
     }
     evd_exposed_want_heads(call, &state->exposed);
-    if (state->read.base_version != NULL)
+    if (state->read.base_version != NULL && state->read.definition == NULL)
         evd_reader_want_definition(call, state->read.base_version->form_version, &state->read.definition);
 }
 
@@ -85,6 +88,12 @@ static void want_kept(struct evd_call *call, struct fix *state) {
 static void fix_read(struct evd_call *call) {
     struct fix *state = EVD_CALL_STATE(call, fix);
     evd_session_read(call, &state->read, bases_of(call), want_heads, want_values);
+    if (evd_definition_has_namespaces(state->read.definition)) { /* the heads were named without it */
+        want_heads(call);
+        evd_reader_fetch(call);
+        want_values(call);
+        evd_reader_fetch(call);
+    }
     if (!moves_references(state)) return;
     want_kept(call, state);
     evd_reader_fetch(call);

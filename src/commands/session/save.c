@@ -7,6 +7,7 @@
 #include "commands/session/taken_back.h"
 #include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
 
 struct save {
@@ -73,11 +74,14 @@ static void want_answers(struct evd_call *call) {
         answer->context =
             evd_answer_context(answer->asked->question, answer->asked->path.items, answer->asked->path.count);
         evd_uuid study = EVD_CANARY(HEAD_WITHOUT_STUDY) ? evd_uuid_nil() : call->ids.study;
-        answer->head_id = evd_author_head_id(call->ids.project, study, call->caller, answer->context);
+        answer->answer_namespace = evd_question_namespace(state->read.definition, answer->asked->question);
+        answer->head_id = evd_author_head_id(call->ids.project, study, call->caller,
+                                             evd_head_context(answer->answer_namespace, answer->context));
         answer->digest = evd_answer_digest(&answer->asked->value, answer->asked->notes);
         EVD_WANT(call, ANNOTATION_HEAD, answer->head_id, &answer->head);
     }
-    evd_taken_back_want(call, &state->taken_back, request->withdrawn.items, request->withdrawn.count);
+    evd_taken_back_want(call, &state->taken_back, state->read.definition, request->withdrawn.items,
+                        request->withdrawn.count);
     evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
 }
 
@@ -113,6 +117,10 @@ static void want_pinned(struct evd_call *call, struct save *state) {
 
 static void want_revisions(struct evd_call *call) {
     struct save *state = call->state;
+    if (evd_definition_has_namespaces(state->read.definition)) { /* unknown at the first fetch, unless it was cached */
+        want_answers(call);
+        evd_reader_fetch(call);
+    }
     for (size_t i = 0; i < state->changed_count; i++) {
         struct evd_changed_answer *answer = &state->changed[i];
         answer->effect = evd_answer_effect_of(answer->head, answer->asked->base_revision, &answer->digest);
@@ -145,7 +153,7 @@ static void read_taken_back(struct evd_call *call, struct save *state) {
     if (state->base_answers != NULL && !EVD_CANARY(BELOW_NOT_WITHDRAWN))
         state->below = evd_answers_below(state->base_answers, base.count, request->withdrawn.items,
                                          request->withdrawn.count, evd_call_arena(call));
-    evd_taken_back_read(call, &state->taken_back, base, state->below);
+    evd_taken_back_read(call, &state->taken_back, base, state->below, state->pinned);
 }
 
 struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_options options) {
@@ -313,6 +321,7 @@ static void write_answer(struct evd_call *call, const struct evd_changed_answer 
     head.study = call->ids.study;
     head.scope = evd_name_of(EVD_SCOPE_AUTHOR);
     head.author = call->caller;
+    head.answer_namespace = answer->answer_namespace;
     head.question = answer->asked->question;
     head.path.items = answer->asked->path.items;
     head.path.count = answer->asked->path.count;

@@ -16,7 +16,7 @@
 /* One answer the request changes. */
 struct evd_changed_answer {
     const struct evd_answer_change *asked;
-    evd_uuid context, head_id;
+    evd_uuid context, answer_namespace, head_id;
     struct evd_sha256 digest;
     const struct evd_annotation_head *head;        /* NULL: none yet */
     const struct evd_annotation_revision *current; /* the head's, read only when it is in the way */

@@ -17,6 +17,9 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     session->version_seq++;
     session->state = evd_name_of(evd_session_state_after(outcome->kind));
     session->pinned_form_version = outcome->form_version;
+    if (read->session == NULL || read->session->state.value != session->state.value ||
+        read->session->pinned_form_version != session->pinned_form_version)
+        session->preview_seq = read->form->preview_seq;
     if (read->session != NULL)
         EVD_REPLACE_RECORD(call, form_session, session);
     else

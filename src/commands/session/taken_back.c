@@ -1,6 +1,7 @@
 #include "commands/session/taken_back.h"
 
 #include "evidenced/domain/answer.h"
+#include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
 
 static void want_head(struct evd_call *call, evd_uuid context, const struct evd_annotation_head **slot) {
@@ -8,28 +9,30 @@ static void want_head(struct evd_call *call, evd_uuid context, const struct evd_
              slot);
 }
 
-void evd_taken_back_want(struct evd_call *call, struct evd_taken_back *taken, const struct evd_answer_place *places,
-                         size_t count) {
+void evd_taken_back_want(struct evd_call *call, struct evd_taken_back *taken, const struct evd_definition *definition,
+                         const struct evd_answer_place *places, size_t count) {
     const struct evd_annotation_head **heads =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_head *, count);
     evd_uuid *contexts = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
     for (size_t i = 0; i < count; i++) {
         contexts[i] = evd_answer_context(places[i].question, places[i].path.items, places[i].path.count);
-        want_head(call, contexts[i], &heads[i]);
+        want_head(call, evd_head_context(evd_question_namespace(definition, places[i].question), contexts[i]),
+                  &heads[i]);
     }
-    *taken = (struct evd_taken_back){.places = contexts, .place_count = count};
+    *taken = (struct evd_taken_back){.places = contexts, .named = heads, .place_count = count};
 }
 
-void evd_taken_back_read(struct evd_call *call, struct evd_taken_back *taken, struct evd_pins base, const bool *below) {
+void evd_taken_back_read(struct evd_call *call, struct evd_taken_back *taken, struct evd_pins base, const bool *below,
+                         const struct evd_annotation_revision *const *pinned) {
     taken->base = base;
     if (taken->place_count == 0 || base.count == 0) return;
     taken->heads = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_head *, base.count);
     for (size_t i = 0; i < taken->place_count; i++) {
         const struct evd_pin *pin = evd_pins_find(base, taken->places[i]);
-        if (pin != NULL) want_head(call, pin->context, &taken->heads[pin - base.items]);
+        if (pin != NULL) taken->heads[pin - base.items] = taken->named[i];
     }
     for (size_t i = 0; below != NULL && i < base.count; i++)
-        if (below[i]) want_head(call, base.items[i].context, &taken->heads[i]);
+        if (below[i]) EVD_WANT(call, ANNOTATION_HEAD, pinned[i]->head, &taken->heads[i]);
     evd_reader_fetch(call);
 }
 

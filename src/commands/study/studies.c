@@ -3,6 +3,7 @@
  *
  * A match is reported and never merged. All or nothing, unless refused rows are to be skipped.
  */
+#include "commands/publication/definition.h"
 #include "commands/study/study_rows.h"
 #include "evidenced/records/keys.h"
 
@@ -35,6 +36,8 @@ static void note_refused(struct evd_call *call, struct add_studies *state, size_
 static struct evd_outcome add_refuse(struct evd_call *call) {
     const struct evd_add_studies_request *request = call->request;
     struct add_studies *state = call->state;
+    struct evd_outcome fenced = evd_arrivals_refuse(state->rows.workflow);
+    if (fenced.code != EVD_OK) return fenced;
     evd_errors_init(&state->errors, evd_call_arena(call));
     if (state->rows.count == 0) return evd_invalid(call, "/studies", EVD_ERROR_EMPTY);
     for (size_t i = 0; i < state->rows.count; i++)
@@ -72,7 +75,7 @@ const struct evd_command evd_command_add_studies = {
     .body_limit_bytes = EVD_LIMIT_STUDY_BATCH_BODY_BYTES,
     .request = &evd_type_add_studies_request,
     .answer = &evd_type_batch_receipt,
-    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_VALIDATION_FAILED),
     .read = add_read,
     .refuse = add_refuse,
     .derive = add_derive,

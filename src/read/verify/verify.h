@@ -37,9 +37,9 @@ struct evd_verify_part {
     void (*judge)(struct evd_call *call, struct evd_verification *verification);
 };
 
-extern const struct evd_verify_part evd_verify_forms, evd_verify_stages, evd_verify_studies, evd_verify_identities,
-    evd_verify_sessions, evd_verify_drafts, evd_verify_versions, evd_verify_exposures, evd_verify_operations,
-    evd_verify_open_operations;
+extern const struct evd_verify_part evd_verify_forms, evd_verify_sharing, evd_verify_stages, evd_verify_studies,
+    evd_verify_identities, evd_verify_sessions, evd_verify_drafts, evd_verify_versions, evd_verify_exposures,
+    evd_verify_operations, evd_verify_open_operations;
 
 /** Reads the next page of the index comparison. False once all indexes are known to match: the parts may run. */
 bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *verification);

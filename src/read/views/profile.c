@@ -22,6 +22,8 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
         .name = profile->name,
         .version = record->version,
         .published_version = profile->published_seq,
+        .policies = {profile->policies.items, profile->policies.count},
+        .policy_generation = profile->policy_generation,
         .published_id = published == NULL ? evd_uuid_nil() : published->base.id,
         .definition = published == NULL ? NULL : published->definition,
         .draft = evd_authority_has(call->membership, EVD_CAN_ADMINISTER) ? profile->draft : NULL};

@@ -191,12 +191,13 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _", "key token project member form stage profile conflict claim batch import export session history "
+    {"evidencectl _", "key token project member form policy stage change definition operation fence profile conflict "
+                      "claim batch import export session history "
                       "draft lock homes backup "
                       "restore verify indexes"},
     {"evidencectl fo", "form"},
-    {"evidencectl form _", "create publish list show"},
-    {"evidencectl form p", "publish"},
+    {"evidencectl form _", "create publish list show edit diff preview rename"},
+    {"evidencectl form pu", "publish"},
     {"evidencectl form publish --s", "--server --stage"},
     {"evidencectl --project X form publish --st", "--stage"},
     {"evidencectl import x --format _", "csv tsv ris"},
