@@ -20,19 +20,24 @@ const TABS = 4; // how many studies one reviewer has open at a time
 const CALM = 130; // studies reviewed before anything goes wrong; then as many as are left but the last few
 const KEPT_BACK = 10; // for what is looked at closely
 const TWINS = 8;
+const SCREENED = 40; // studies in the review that runs from start to finish
 
 const example = (name) => JSON.parse(readFileSync(new URL(`../${name}`, import.meta.url), 'utf8'));
 
-async function setUp(review, binaries, directory) {
-  const form = example('form.json');
-  const batch = example('studies.json');
-  step('A review');
+async function createTeam(review, binaries, directory) {
   await review.createProject(mintToken(binaries, directory, randomUUID(), { scope: 'evidenced:create-project' }),
     'Supported self-management for adults with asthma');
   for (const name of REVIEWERS) {
     const id = randomUUID();
     await review.addReviewer(name, id, mintToken(binaries, directory, id));
   }
+}
+
+async function setUp(review, binaries, directory) {
+  const form = example('form.json');
+  const batch = example('studies.json');
+  step('A review');
+  await createTeam(review, binaries, directory);
   await review.publishForm(form, 'Data extraction');
   say(`A project, ${REVIEWERS.length} reviewers (${REVIEWERS.join(', ')}), and a published form of ` +
     `${form.questions.length} questions.`);
@@ -257,12 +262,105 @@ async function countAgain(review) {
   return result.every(({ against }) => against.length === 0);
 }
 
+const isRelevant = (study) => study % 4 === 0;
+const verdict = (include) => (include ? 'include' : 'exclude');
+
+/* Every reviewer claims studies and works on them until the stage has none left for them. */
+async function drain(review, stage, work) {
+  await Promise.all(review.reviewers.map(async (reviewer) => {
+    for (;;) {
+      const { study } = await review.post(reviewer.client, 'NextStudy', `${review.path}/stages/${stage}/next`, {});
+      if (study === null) return;
+      await work(reviewer, review.studies.indexOf(study));
+    }
+  }));
+}
+
+async function screen(review, profile, stage) {
+  const { admin, daemon, path } = review, kills = daemon.kills, seen = new Set();
+  await daemon.stop();
+  await daemon.start(['commit-after:50']);
+  await drain(review, stage, (reviewer, study) => {
+    const disagrees = seen.has(study) && study % 10 === 0;
+    seen.add(study);
+    return review.post(reviewer.client, 'Decide', `${path}/stages/${stage}/studies/${review.studies[study]}/decision`,
+      { profileVersion: 1, decision: verdict(isRelevant(study) !== disagrees) });
+  });
+  expect(daemon.kills === kills + 1, 'The daemon should have been killed during screening.');
+  const conflicts = await review.readAll(admin, `${path}/profiles/${profile}/conflicts`);
+  expect(conflicts.length === SCREENED / 10, 'Every disagreement should be listed as a conflict.');
+  for (const { studyId, outcome } of conflicts) {
+    await review.post(admin, 'Adjudicate', `${path}/stages/${stage}/studies/${studyId}/adjudication`,
+      { profileVersion: 1, inputs: outcome.inputs, decision: verdict(isRelevant(review.studies.indexOf(studyId))) });
+  }
+  holds(`${SCREENED} imported studies screened by two reviewers each, through a kill. The administrator settles ` +
+    `${counted(conflicts.length, 'conflict')}.`);
+}
+
+async function awaitOperation(review, id) {
+  for (;; await pause(50)) {
+    const operation = await review.read(review.admin, `${review.path}/operations/${id}`);
+    expect(operation !== null, 'An operation should have started.');
+    if (operation.status !== 'running') return operation;
+  }
+}
+
+async function completeStage(review, stage) {
+  const response = await review.admin.ask('POST', `${review.path}/stages/${stage}/complete`, { body: '{}', key: randomUUID() });
+  const operation = await awaitOperation(review, response?.json?.id);
+  return operation.refusal ?? (await review.read(review.admin, `${review.path}/stages/${stage}`)).status;
+}
+
+async function changeForm(review) {
+  const { admin, daemon } = review, path = `${review.path}/forms/${review.form}`;
+  const questions = [...review.questions, { id: 'dataShared', label: 'Are the data shared?', kind: 'boolean', required: true }];
+  const edited = await review.post(admin, 'EditForm', `${path}/draft`, { baseVersion: (await review.read(admin, path)).version, questions });
+  const published = await review.post(admin, 'PublishForm', `${path}/publications`,
+    { baseVersion: edited.version, policy: { completed: 'needsUpdating' } });
+  daemon.kill();
+  await daemon.ended;
+  expect((await awaitOperation(review, published.operationId)).status === 'succeeded', 'The publication should survive a kill.');
+  expect(await completeStage(review, review.stage) === 'NotReady', 'Outdated work should block the completion.');
+  holds('A new required question is published, and the daemon is killed at once. The publication finishes, and the ' +
+    'stage cannot be completed while the question is unanswered.');
+  review.formVersion = published.formVersion;
+  for (const reviewer of review.reviewers) {
+    for (const { studyId } of await review.readAll(reviewer.client, `${review.path}/work`)) {
+      const session = review.sessions.find((one) => one.reviewer === reviewer && review.studies[one.study] === studyId);
+      await review.mustSend(review.write(session, 'Complete', [['dataShared', false]]));
+    }
+  }
+}
+
+async function wholeReview(review, binaries, directory) {
+  step('A second review, from import to completion');
+  await createTeam(review, binaries, directory);
+  const { admin, path } = review;
+  await review.importStudies({ studies: example('studies.json').studies.slice(0, SCREENED) });
+  const profile = await review.post(admin, 'CreateProfile', `${path}/profiles`, example('profile.json'));
+  await review.post(admin, 'PublishProfile', `${path}/profiles/${profile.id}/publications`, { baseVersion: profile.version });
+  const screening = await review.post(admin, 'CreateStage', `${path}/stages`, { name: 'Screening', profileId: profile.id });
+  await review.publishForm({ ...example('form.json'), capacity: { target: 2 } }, 'Data extraction', { requiresInclude: profile.id });
+  await screen(review, profile.id, screening.id);
+  await drain(review, review.stage, (reviewer, study) => reviewStudy(review, reviewer, study));
+  holds(`Extraction offers the included studies: ${counted(review.sessions.length, 'session')} completed.`);
+  await changeForm(review);
+  for (const stage of [screening.id, review.stage]) expect(await completeStage(review, stage) === 'Completed', 'The stage should be Completed.');
+  holds('The reviewers update what their work lists show, and both stages are completed.');
+  for (const { id, screening: [{ voteCount, outcome }], forms } of await review.readAll(admin, `${path}/studies`)) {
+    const [result, sessions] = isRelevant(review.studies.indexOf(id)) ? ['Included', 2] : ['Excluded', 0];
+    expect(voteCount === 2 && outcome.finalResult === result && (forms[0]?.qualifying ?? 0) === sessions, `Study ${id} has the wrong counts.`);
+  }
+  holds('Every study has two votes and the expected outcome. Exactly the included ones were extracted twice.');
+  return countAgain(review);
+}
+
 async function play(binaries, directory) {
   const begun = Date.now();
   // So many workers that nobody is told Busy, however slow the machine.
   const daemon = new Daemon(binaries, directory,
     { 'subject-rate': '1000000', 'subject-burst': '1000000', 'subject-in-flight': '1000', 'workers': '128' });
-  const review = new Review(daemon);
+  const review = new Review(daemon), second = new Review(daemon);
   try {
     makeKeys(binaries, directory);
     await daemon.start();
@@ -276,7 +374,7 @@ async function play(binaries, directory) {
     const inCommits = daemon.kills;
     await typing(review, binaries, directory, daemon);
     tell(review, daemon, inCommits);
-    const agrees = await countAgain(review);
+    const agrees = await countAgain(review) && await wholeReview(second, binaries, directory);
     await daemon.stop();
     const seconds = Math.round((Date.now() - begun) / 1000);
     if (!agrees) throw new Fault('The recount does not agree.');
@@ -289,6 +387,7 @@ async function play(binaries, directory) {
     process.exitCode = 1;
   } finally {
     review.done();
+    second.done();
     daemon.destroy();
   }
 }

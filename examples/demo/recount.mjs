@@ -143,6 +143,7 @@ export function claims(review, found) {
     claim('Nothing is overwritten: no two commands made the same version of a study.', found.overwritten),
     claim(`Every receipt is the first one: ${receipts} sent again, each answered byte for byte the same.`,
       found.changedReceipts),
-    claim(`Nothing typed is lost, and nothing is there twice: ${words}.`, found.lostWords, found.doubledWords),
+    ...review.tabs.length === 0 ? [] :
+      [claim(`Nothing typed is lost, and nothing is there twice: ${words}.`, found.lostWords, found.doubledWords)],
   ];
 }

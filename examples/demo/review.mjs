@@ -53,10 +53,13 @@ export class Review {
     return command;
   }
 
-  /* As the administrator; it must succeed. */
-  async #setUp(name, path, body) {
-    const command = this.newCommand(this.admin, name, path, body);
-    const answer = await carryOut(this.daemon, this.admin, command);
+  #setUp(name, path, body) {
+    return this.post(this.admin, name, path, body);
+  }
+
+  /** Sends a command that must succeed, and returns its receipt. */
+  async post(client, name, path, body) {
+    const answer = await carryOut(this.daemon, client, this.newCommand(client, name, path, body));
     if (answer.status !== 200) throw new Fault(`${name} was refused: ${answer.json?.detail ?? answer.status}`);
     return answer.json;
   }
@@ -103,11 +106,12 @@ export class Review {
   }
 
   /** Makes the form, the stage it is filled in at, and publishes the form's first version. */
-  async publishForm(form, stageName) {
+  async publishForm(form, stageName, settings = {}) {
     const made = await this.#setUp('CreateForm', `${this.path}/forms`, form);
     this.form = made.id;
     this.questions = form.questions;
-    this.stage = (await this.#setUp('CreateStage', `${this.path}/stages`, { name: stageName, formId: made.id })).id;
+    this.stage = (await this.#setUp('CreateStage', `${this.path}/stages`,
+      { name: stageName, formId: made.id, ...settings })).id;
     const { version } = await this.read(this.admin, `${this.path}/forms/${made.id}`);
     const published = await this.#setUp('PublishForm', `${this.path}/forms/${made.id}/publications`,
       { baseVersion: version });

@@ -41,28 +41,35 @@ static struct evd_store_result on_commit(struct evd_txn *txn, const struct evd_w
     return real->txn_commit(txn, writes, count);
 }
 
-struct bench_trace *bench_trace_take(struct bench_inside *inside, const struct bench_project *project,
-                                     struct bench_author *author, const char *study, enum bench_verb verb) {
-    char path[BENCH_PATH_BYTES], etag[BENCH_ETAG_BYTES], *receipt = NULL;
+struct bench_trace *bench_trace_request(struct bench_inside *inside, unsigned who, const char *path,
+                                        const char *condition, struct evd_text body, char **ret_receipt) {
     struct bench_asker asker = bench_inside_asker(inside);
     kept = bench_alloc(sizeof *kept);
     memset(kept, 0, sizeof *kept);
-    bench_session_path(project, study, verb, path);
-    bench_author_write(author);
-    kept->body_bytes = author->body_bytes;
-    kept->body = bench_alloc(author->body_bytes + 1);
-    memcpy(kept->body, author->body, author->body_bytes);
+    kept->body_bytes = body.size_bytes;
+    kept->body = bench_alloc(body.size_bytes + 1);
+    memcpy(kept->body, body.bytes, body.size_bytes);
     kept->body[kept->body_bytes] = '\0';
     real = inside->store->adapter;
     struct evd_store_adapter looking = *real;
     looking.txn_get = on_get;
     looking.txn_commit = on_commit;
     inside->store->adapter = &looking;
-    asker.ask(asker.self, author->number, path, bench_author_condition(author, etag), kept->body, &receipt);
+    asker.ask(asker.self, who, path, condition, kept->body, ret_receipt);
     inside->store->adapter = real;
+    return kept;
+}
+
+struct bench_trace *bench_trace_take(struct bench_inside *inside, const struct bench_project *project,
+                                     struct bench_author *author, const char *study, enum bench_verb verb) {
+    char path[BENCH_PATH_BYTES], etag[BENCH_ETAG_BYTES], *receipt = NULL;
+    bench_session_path(project, study, verb, path);
+    bench_author_write(author);
+    struct bench_trace *trace = bench_trace_request(inside, author->number, path, bench_author_condition(author, etag),
+                                                    (struct evd_text){author->body, author->body_bytes}, &receipt);
     bench_author_keep(author, evd_text_from(receipt));
     free(receipt);
-    return kept;
+    return trace;
 }
 
 void bench_trace_free(struct bench_trace *trace) {

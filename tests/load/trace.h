@@ -24,4 +24,8 @@ struct bench_trace {
     size_t body_bytes;
 };
 
+/** Trace any request. The arguments are those of bench_asker. */
+struct bench_trace *bench_trace_request(struct bench_inside *inside, unsigned who, const char *path,
+                                        const char *condition, struct evd_text body, char **ret_receipt);
+
 #endif

@@ -89,8 +89,8 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     struct run run = {.house = house, .budgeted = budgeted, .key = 70000};
     set_up(&run);
     step(&run, &evd_command_open_batch, 0, 12, json_of("{'planVersion':0,'count':1}"));
-    run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 18, json_of("{}")), "study");
-    step(&run, &evd_command_claim_study, 2, 15, json_of("{}"));
+    run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 17, json_of("{}")), "study");
+    step(&run, &evd_command_claim_study, 2, 14, json_of("{}"));
     step(&run, &evd_command_renew_claim, 2, 8, json_of("{}"));
     step(&run, &evd_command_list_claims, 0, 4, NULL);
     step(&run, &evd_command_leave_claim, 1, 12, json_of("{}"));
@@ -99,7 +99,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_list_pool_events, 0, 4, NULL);
     step(&run, &evd_command_decide, 2, 15, json_of("{'profileVersion':1,'decision':'exclude'}"));
     struct quoted first = quote(imports_id(&run.last, "decisionId")), stage = quote(run.ids.stage);
-    step(&run, &evd_command_complete_and_decide, 1, 30, json_of(COMPLETE_AND_DECIDE, stage.text));
+    step(&run, &evd_command_complete_and_decide, 1, 29, json_of(COMPLETE_AND_DECIDE, stage.text));
     struct quoted second = quote(imports_id(&run.last, "decisionId"));
     struct quoted base =
         quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));

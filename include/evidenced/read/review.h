@@ -5,6 +5,13 @@
 #include "evidenced/read/views.h"
 #include "evidenced/runtime/call.h"
 
+/**
+ * Read the studies on which a reviewer has a stored claim; returns their number. They are found through the reviewer's
+ * queue (may be NULL), because an index scan would pass a tombstone for every claim the reviewer ever held.
+ */
+size_t evd_claimed_studies_read(struct evd_call *call, const struct evd_reviewer_queue *queue, evd_uuid reviewer,
+                                const struct evd_study *const **ret_studies);
+
 /** NULL for a NULL claim. */
 struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd_study *study,
                                          const struct evd_claim *claim);

@@ -104,7 +104,7 @@ static void claim_derive(struct evd_call *call) {
     const struct evd_claim_request *request = call->request;
     const struct claiming *state = call->state;
     (void)evd_claim_take(call, state->slot, state->at.update->study, request->page);
-    EVD_PUT_RECORD(call, reviewer_queue, state->workload.queue);
+    evd_workload_write(call, &state->workload, call->ids.study);
     finish(call, call->caller);
 }
 

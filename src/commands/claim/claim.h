@@ -30,7 +30,7 @@ struct evd_stage_study evd_stage_study_read(struct evd_call *call);
 
 /* What one reviewer holds in a project. */
 struct evd_workload {
-    struct evd_reviewer_queue *queue; /* mutable; write it with every new claim */
+    struct evd_reviewer_queue *queue; /* mutable */
     const struct evd_study *const *claimed;
     size_t claimed_count;
     bool at_limit; /* may not start another study in the stage */
@@ -38,6 +38,9 @@ struct evd_workload {
 
 /** rules: NULL to leave `at_limit` false. The study that the path names does not count towards the limit. */
 struct evd_workload evd_workload_read(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules);
+
+/** Write the queue. Every new claim must be recorded here. claimed: its study; nil for none. */
+void evd_workload_write(struct evd_call *call, const struct evd_workload *workload, evd_uuid claimed);
 
 /** Refused (admission) at the limit of unfinished studies. */
 struct evd_outcome evd_workload_refuse(const struct evd_workload *workload);

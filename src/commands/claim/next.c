@@ -137,14 +137,13 @@ static struct evd_outcome next_refuse(struct evd_call *call) {
     return evd_outcome_of(state->rules == NULL ? EVD_NOT_FOUND : EVD_OK);
 }
 
-static void write_cursor(struct evd_call *call, const struct next *state) {
+static void move_cursor(struct evd_call *call, const struct next *state) {
     struct evd_reviewer_queue *queue = state->workload.queue;
     const struct evd_pool_cursor *old = stored_cursor(queue, call->ids.stage);
     struct evd_pool_cursor cursor =
         state->reason == EVD_EMPTY_SEARCHING ? state->cursor : cursor_at(call->ids.stage, state->cursor.key);
     if (old == NULL && queue->cursors.count == EVD_LIMIT_BOUND_STAGES) old = queue->cursors.items;
     EVD_LIST_PUT(evd_call_arena(call), queue->cursors, old, &cursor);
-    EVD_PUT_RECORD(call, reviewer_queue, queue);
 }
 
 static void next_derive(struct evd_call *call) {
@@ -158,7 +157,8 @@ static void next_derive(struct evd_call *call) {
     } else {
         receipt.reason = evd_name_of(state->reason);
     }
-    write_cursor(call, state);
+    move_cursor(call, state);
+    evd_workload_write(call, &state->workload, receipt.study);
     if (state->needs_fill) evd_pool_begin_fill(call, state->rules);
     evd_call_receipt(call, &evd_type_next_receipt, &receipt);
 }

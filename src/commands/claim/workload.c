@@ -41,15 +41,22 @@ static bool is_at_limit(struct evd_call *call, const struct evd_workload *worklo
 
 struct evd_workload evd_workload_read(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules) {
     const struct evd_reviewer_queue *stored, fresh = {.base.id = evd_membership_id(call->ids.project, reviewer)};
-    const struct evd_value equal = {.kind = EVD_VALUE_UUID, .uuid = reviewer};
-    struct evd_scan scan = {
-        .index = EVD_INDEX_claims_of_reviewer, .equal = &equal, .equal_count = 1, .limit = EVD_LIMIT_REVIEWER_CLAIMS};
     EVD_WANT(call, REVIEWER_QUEUE, fresh.base.id, &stored);
     evd_reader_fetch(call);
     struct evd_workload workload = {.queue = EVD_CHANGE(call, reviewer_queue, stored == NULL ? &fresh : stored)};
-    evd_reader_scan(call, &scan, &workload.claimed, &workload.claimed_count);
+    workload.claimed_count = evd_claimed_studies_read(call, stored, reviewer, &workload.claimed);
+    workload.queue->claimed = (struct evd_uuids){EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, workload.claimed_count),
+                                                 workload.claimed_count};
+    for (size_t i = 0; i < workload.claimed_count; i++)
+        workload.queue->claimed.items[i] = workload.claimed[i]->base.id;
     workload.at_limit = rules != NULL && is_at_limit(call, &workload, reviewer, rules);
     return workload;
+}
+
+void evd_workload_write(struct evd_call *call, const struct evd_workload *workload, evd_uuid claimed) {
+    if (!evd_uuid_is_nil(claimed) && !evd_uuids_contain(workload->queue->claimed, claimed))
+        EVD_LIST_PUT(evd_call_arena(call), workload->queue->claimed, NULL, &claimed);
+    EVD_PUT_RECORD(call, reviewer_queue, workload->queue);
 }
 
 struct evd_outcome evd_workload_refuse(const struct evd_workload *workload) {

@@ -109,7 +109,7 @@ static void claim_dependent(struct evd_call *call, const struct deciding *state,
     receipt->dependent_claim = evd_text_from(evd_outcome_entry_of(code)->name);
     if (code != EVD_OK) return;
     receipt->claim = evd_claim_take(call, slot, state->at.update->study, evd_uuid_nil());
-    EVD_PUT_RECORD(call, reviewer_queue, state->workload.queue);
+    evd_workload_write(call, &state->workload, call->ids.study);
 }
 
 static void write_decision(struct evd_call *call, struct deciding *state) {

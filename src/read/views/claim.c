@@ -4,8 +4,29 @@
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/read/review.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "read/support.h"
+
+static bool is_claimed_by(const struct evd_study *study, evd_uuid reviewer) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->claims.count; i++)
+        if (evd_uuid_equal(summary->claims.items[i].reviewer, reviewer)) return true;
+    return false;
+}
+
+size_t evd_claimed_studies_read(struct evd_call *call, const struct evd_reviewer_queue *queue, evd_uuid reviewer,
+                                const struct evd_study *const **ret_studies) {
+    size_t listed = queue == NULL ? 0 : queue->claimed.count, count = 0;
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, listed);
+    for (size_t i = 0; i < listed; i++)
+        EVD_WANT(call, STUDY, queue->claimed.items[i], &studies[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < listed; i++)
+        if (studies[i] != NULL && is_claimed_by(studies[i], reviewer)) studies[count++] = studies[i];
+    *ret_studies = studies;
+    return count;
+}
 
 struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd_study *study,
                                          const struct evd_claim *claim) {
@@ -129,7 +150,7 @@ struct work {
         const struct evd_study *study; /* read only for rows that are shown */
         struct evd_work_view view;
     } rows[EVD_LIMIT_PAGE];
-    const struct evd_record *const *claimed;
+    const struct evd_study *const *claimed;
     size_t claimed_count;
 };
 
@@ -153,13 +174,14 @@ static void work_read(struct evd_call *call) {
     struct work *state = EVD_CALL_STATE(call, work);
     struct evd_value *caller = EVD_NEW(evd_call_arena(call), struct evd_value);
     *caller = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = call->caller};
-    struct evd_scan claimed = {
-        .index = EVD_INDEX_claims_of_reviewer, .equal = caller, .equal_count = 1, .limit = EVD_LIMIT_REVIEWER_CLAIMS};
+    const struct evd_reviewer_queue *queue;
+    EVD_WANT(call, REVIEWER_QUEUE, evd_membership_id(call->ids.project, call->caller), &queue);
     state->page = (struct evd_page_scan){
         .order = &by_state, .equal = caller, .equal_count = 1, .limit = EVD_LIMIT_PAGE, .descending = true};
     evd_reader_fetch(call);
     evd_page_read(call, &state->page);
-    if (call->page.cursor.bytes == NULL) evd_reader_scan(call, &claimed, &state->claimed, &state->claimed_count);
+    if (call->page.cursor.bytes == NULL)
+        state->claimed_count = evd_claimed_studies_read(call, queue, call->caller, &state->claimed);
     for (size_t i = 0; i < state->page.count; i++) {
         EVD_WANT(call, FORM, session_at(state, i)->form, &state->rows[i].form);
         EVD_WANT(call, SESSION_DRAFT, session_at(state, i)->base.id, &state->rows[i].draft);
@@ -191,7 +213,7 @@ static void work_derive(struct evd_call *call) {
         .claims = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claimed_study_view, state->claimed_count),
                    state->claimed_count}};
     for (size_t i = 0; i < state->claimed_count; i++)
-        show_claimed(call, state->claimed[i], i, &view.claims.items[i]);
+        show_claimed(call, &state->claimed[i]->base, i, &view.claims.items[i]);
     for (size_t i = 0; i < state->page.count; i++) {
         if (!evd_study_is_there(state->rows[i].study)) continue;
         state->rows[i].view.title = state->rows[i].study->title;
