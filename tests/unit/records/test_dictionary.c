@@ -89,7 +89,6 @@ static const struct {
     {23, EVD_IN_OUTCOME_VERSION, {"studyId", "profileId", "seq"}},
     {24, EVD_IN_POOL_ENTRY, {"stageId", "randomKey"}},
     {25, EVD_IN_POOL_EVENT, {"stageId", "stamp"}},
-    {26, EVD_IN_STUDY, {"canonicalSummary.claims.reviewerId"}},
     {27, EVD_IN_STUDY, {"canonicalSummary.claims.routeStageId"}},
     {28, EVD_IN_STUDY, {"canonicalSummary.firstClaimExpiry"}},
     {29, EVD_IN_STUDY, {"canonicalSummary.profiles.conflictIn"}},
