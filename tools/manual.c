@@ -28,18 +28,18 @@ static void daemon_manual(struct evd_buffer *to) {
     evd_buffer_add_text(to, EVD_TEXT(".B evidenced\n[\\fB\\-\\-\\fINAME VALUE\\fR]...\n"));
     evd_roff_section(to, "DESCRIPTION");
     line(to, "Serves the commands and reads of a systematic-review platform over HTTP, in the foreground, logging one "
-             "JSON line an event to standard error.");
+             "JSON line per event to standard error.");
     evd_buffer_add_text(to, EVD_TEXT(".PP\n"));
     line(to, "An option is taken from the first of these that sets it: a flag, --workers 8 or --workers=8; a variable, "
              "EVIDENCED_WORKERS=8; a line workers = 8 in the file of --config, where # begins a comment line; its "
              "default.");
     evd_config_manual(to);
     evd_roff_section(to, "SIGNALS");
-    item(to, "SIGTERM, SIGINT", "Stop serving, answer what is in flight, exit.");
-    item(to, "SIGHUP", "Reload the options that say so, and the keys of --token-jwks.");
+    item(to, "SIGTERM, SIGINT", "Stop serving, finish requests in progress, exit.");
+    item(to, "SIGHUP", "Reload the reloadable options, and the keys of --token-jwks.");
     evd_roff_section(to, "EXIT STATUS");
-    item(to, "0", "It was asked to stop, or did what it was asked instead of serving.");
-    item(to, "1", "It failed, and why is on standard error.");
+    item(to, "0", "Success or a clean shutdown.");
+    item(to, "1", "Failure; the reason is on standard error.");
     item(to, "2", "The configuration is wrong.");
     evd_roff_section(to, "SEE ALSO");
     evd_buffer_add_text(to, EVD_TEXT(".BR evidencectl (1)\n"));
@@ -52,13 +52,13 @@ static void options_page(struct evd_buffer *to) {
     if (figures == NULL) abort();
     evd_buffer_add_text(
         to, EVD_TEXT("# Options and metrics\n\nMade from the daemon's own tables by `make options`; do not edit. "
-                     "[operating.md](operating.md) says\nwhat to do with them.\n\n"
+                     "[operating.md](operating.md) explains\nhow to use them.\n\n"
                      "An option is a flag (`--workers 8`), a variable (`EVIDENCED_WORKERS=8`) or a line of the "
                      "file of `--config`\n(`workers = 8`); the first of these that sets it counts.\n\n## Options\n\n"));
     evd_config_markdown(to);
     evd_buffer_add_text(
         to, EVD_TEXT("\n## Metrics\n\n`/metrics` on `admin-listen`, in Prometheus' text format. A series with "
-                     "labels shows once something was counted\nin it.\n\n"));
+                     "labels appears after its first\nsample.\n\n"));
     evd_figures_markdown(figures, to);
     evd_figures_free(figures);
 }

@@ -157,15 +157,13 @@ static const struct {
     const char *title; /* above the first of a group; NULL: none */
     const char *flag, *value, *meaning;
 } besides[] = {
-    {NULL, "--config", "PATH", "The file. Also EVIDENCED_CONFIG. Default: none."},
-    {"Instead of serving", "--check-config", "",
-     "Check the configuration, print it with where each value came from, exit."},
+    {NULL, "--config", "PATH", "Configuration file. Also EVIDENCED_CONFIG. Default: none."},
+    {"Other modes", "--check-config", "", "Validate the configuration, print each value and its source, exit."},
     {NULL, "--restore", "PATH", "Restore the backup in the directory PATH into the data directory, exit."},
     {NULL, "--build-indexes", "",
-     "Build what indexes a MongoDB lacks over the records it holds, tell how far it is, exit. Daemons may serve "
-     "meanwhile."},
-    {NULL, "--list-crash-points", "", "List the places at which a test build can be made to crash, exit."},
-    {NULL, "--list-canaries", "", "List the deliberate bugs a test build can be made to have, exit."},
+     "Build missing MongoDB indexes, with progress, and exit. Other daemons can keep serving."},
+    {NULL, "--list-crash-points", "", "List the crash points of a test build, exit."},
+    {NULL, "--list-canaries", "", "List the deliberate bugs of a test build, exit."},
     {NULL, "--version", "", "Print the version, exit."},
     {NULL, "-h, --help", "", "Print this, exit."},
 };

@@ -31,7 +31,7 @@ static enum evd_ctl_exit act_within(int argc, char *const argv[], struct evd_ctl
         return status;
     }
     ctl->arena.escape = NULL;
-    (void)fputs("evidencectl: There is no memory left.\n", stderr);
+    (void)fputs("evidencectl: Out of memory.\n", stderr);
     return EVD_CTL_FAILED;
 }
 

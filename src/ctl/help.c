@@ -40,7 +40,7 @@ static void put_option(enum evd_ctl_option option) {
     if (row->kind == EVD_CTL_KIND_WORD) (void)printf(" (%s)", row->words);
     (void)fputc('\n', stdout);
     put_paragraph(row->meaning, INDENT);
-    if (row->variable != NULL) (void)printf("%*sAlso the variable %s.\n", INDENT, "", row->variable);
+    if (row->variable != NULL) (void)printf("%*sEnvironment variable: %s.\n", INDENT, "", row->variable);
 }
 
 static void put_options(uint64_t set) {
@@ -65,9 +65,9 @@ static void help_verb(const struct evd_ctl_verb *verb) {
     if (verb->details != NULL) put_paragraph(verb->details, 0);
     if ((verb->takes & ~everywhere) != 0) (void)printf("\nOptions\n");
     put_options(verb->takes & ~everywhere);
-    if ((verb->takes & everywhere) != 0) (void)printf("\nWhom to ask, and for how long\n");
+    if ((verb->takes & everywhere) != 0) (void)printf("\nConnection options\n");
     put_options(verb->takes & everywhere);
-    if (verb->example != NULL) (void)printf("\nFor example\n  %s\n", verb->example);
+    if (verb->example != NULL) (void)printf("\nExample\n  %s\n", verb->example);
 }
 
 static void put_verb(const struct evd_ctl_verb *verb) {
@@ -100,14 +100,14 @@ static void put_exits(void) {
 
 static void help_all(void) {
     (void)printf("Usage: evidencectl VERB [OPERAND]... [OPTION]...\n\n");
-    put_paragraph("The operator's command line of evidenced. It asks the daemon over its control socket, as the "
-                  "operator, or a server with --server and a token, as whoever the token names.",
+    put_paragraph("The command-line client of evidenced. It connects to the control socket as the operator, or to "
+                  "--server as the user of a bearer token.",
                   0);
     (void)put_verbs(NULL);
-    (void)printf("\nWhom to ask, and for how long\n");
+    (void)printf("\nConnection options\n");
     put_options(everywhere);
     put_exits();
-    (void)printf("\nevidencectl VERB --help tells the options of a verb; evidencectl(1) tells it all.\n");
+    (void)printf("\nSee evidencectl VERB --help for a verb's options, or the manual page evidencectl(1).\n");
 }
 
 enum evd_ctl_exit evd_ctl_help(struct evd_ctl *ctl) {

@@ -23,7 +23,8 @@ static enum evd_ctl_exit backup(struct evd_ctl *ctl) {
     if (!evd_ctl_target_is_control(ctl))
         return evd_ctl_misuse(ctl, "A backup is made over the control socket only, on the daemon's own host.");
     const char *directory = absolute(ctl, ctl->operands[0]);
-    if (directory == NULL) return EVD_CTL_FAIL(ctl, "The working directory has no name: %s.", strerrordesc_np(errno));
+    if (directory == NULL)
+        return EVD_CTL_FAIL(ctl, "Cannot determine the working directory: %s.", strerrordesc_np(errno));
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_BACKUP, NULL, NULL);
     call.is_once = true; /* what a lost answer left behind would look like somebody else's directory */
     call.silence_s = BACKUP_SILENCE_SECONDS;
@@ -42,9 +43,9 @@ const struct evd_ctl_verb evd_ctl_verb_backup = {
     .least = 1,
     .most = 1,
     .takes = EVD_CTL_READING, /* the service knows no key for it */
-    .summary = "Back the whole store up into a new directory while the daemon serves.",
-    .details = "DIRECTORY must not exist. It is written by the daemon, on its host; on the same file system it is made "
-               "at once and takes little room.",
+    .summary = "Back up the running embedded store into a new directory.",
+    .details = "DIRECTORY must not exist. The daemon creates it on its own host, using hard links if it is on the same "
+               "file system.",
     .example = "evidencectl backup /backup/evidenced-$(date +%F)",
     .run = backup,
 };
@@ -83,10 +84,9 @@ const struct evd_ctl_verb evd_ctl_verb_restore = {
     .most = 1,
     .takes = EVD_CTL_TAKES(DATA),
     .needs = EVD_CTL_TAKES(DATA),
-    .summary = "Restore a backup into a data directory without a store, and open it once to prove it.",
+    .summary = "Restore a backup into a data directory that has no store, and check that it opens.",
     .details =
-        "Runs evidenced --restore BACKUP --data DIRECTORY: no daemon need serve. Start one on the directory then, "
-        "and verify.",
+        "Runs evidenced --restore BACKUP --data DIRECTORY. Afterwards, start a daemon on the directory and run verify.",
     .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data",
     .run = restore,
 };
@@ -101,10 +101,10 @@ const struct evd_ctl_verb evd_ctl_verb_indexes_build = {
     .name = "indexes build",
     .operands = "",
     .takes = EVD_CTL_TAKES(CONFIG),
-    .summary = "Build the indexes that a MongoDB lacks over the records it holds, and tell how far it is.",
-    .details = "Runs evidenced --build-indexes with the daemon's configuration, which names the store. A daemon that "
-               "misses such an index does not start, and says so; those that serve may go on meanwhile. It may take "
-               "hours, and may be repeated.",
+    .summary = "Build missing MongoDB indexes and show progress.",
+    .details =
+        "Runs evidenced --build-indexes with the daemon's configuration. A daemon does not start while a large "
+        "collection lacks an index; running daemons can keep serving. The build can take hours and is safe to repeat.",
     .example = "evidencectl indexes build --config /etc/evidenced/evidenced.conf",
     .run = indexes_build,
 };

@@ -21,7 +21,7 @@ const struct evd_ctl_verb evd_ctl_verb_key_new = {
     .operands = "",
     .takes = EVD_CTL_TAKES(KEY_FILE) | EVD_CTL_TAKES(JWKS),
     .needs = EVD_CTL_TAKES(KEY_FILE) | EVD_CTL_TAKES(JWKS),
-    .summary = "Make a key pair for trying the daemon out.",
+    .summary = "Generate a key pair for local testing.",
     .details = "The private key goes to --key, which only you can read, the public key set to --jwks. Nothing is "
                "overwritten.",
     .example = "evidencectl key new --key ./key.json --jwks ./jwks.json",
@@ -56,7 +56,7 @@ const struct evd_ctl_verb evd_ctl_verb_token = {
              EVD_CTL_TAKES(SCOPE) | EVD_CTL_TAKES(TTL),
     .needs = EVD_CTL_TAKES(KEY_FILE) | EVD_CTL_TAKES(ISSUER) | EVD_CTL_TAKES(AUDIENCE) | EVD_CTL_TAKES(SUBJECT),
     .summary = "Sign a bearer token and print it.",
-    .details = "Issuer and audience are what the daemon was told with --token-issuer and --token-audience.",
+    .details = "The issuer and audience must match the daemon's --token-issuer and --token-audience.",
     .example = "evidencectl token --key ./key.json --issuer me --audience evidenced --subject ada > ada.token",
     .run = token,
 };

@@ -54,7 +54,7 @@ static void put_verb(struct evd_buffer *to, const struct evd_ctl_verb *verb) {
 
 static void put_verbs(struct evd_buffer *to) {
     evd_roff_section(to, "VERBS");
-    line(to, "An option may stand anywhere behind the verb or before it. What is done in a project needs --project.");
+    line(to, "Options may come before or after the verb. Verbs that act on a project need --project.");
     for (size_t i = 0; i < evd_ctl_table_count; i++) {
         if (evd_ctl_table[i].family != NULL) evd_roff_part(to, evd_ctl_table[i].family);
         if (evd_ctl_table[i].verb != NULL) put_verb(to, evd_ctl_table[i].verb);
@@ -66,10 +66,10 @@ static void put_environment(struct evd_buffer *to) {
     for (enum evd_ctl_option option = 0; option < EVD_CTL_OPTION_COUNT; option++) {
         if (evd_ctl_options[option].variable == NULL) continue;
         evd_roff_item(to, evd_ctl_options[option].variable, "");
-        line(to, evd_text_print(to->arena, "What --%s is when it is not given.", evd_ctl_options[option].name).bytes);
+        line(to, evd_text_print(to->arena, "Default for --%s.", evd_ctl_options[option].name).bytes);
     }
     evd_roff_item(to, "EVIDENCED_DATA", "");
-    line(to, "The daemon's data directory, where its control socket is unless EVIDENCED_CONTROL says otherwise.");
+    line(to, "The daemon's data directory, used to find the control socket unless EVIDENCED_CONTROL is set.");
 }
 
 static void put_exits(struct evd_buffer *to) {
@@ -96,15 +96,13 @@ void evd_ctl_manual(struct evd_buffer *to) {
     evd_roff_section(to, "SYNOPSIS");
     evd_buffer_add_text(to, EVD_TEXT(".B evidencectl\n.I VERB\n[\\fIOPERAND\\fR]... [\\fIOPTION\\fR]...\n"));
     evd_roff_section(to, "DESCRIPTION");
-    line(to, "It asks the daemon over its control socket, as the operator, or a server with --server and a token, as "
-             "whoever the token names. What was asked for goes to standard output: the id of what was made, a table, "
-             "or with --json the service's answer as it came. Everything else goes to standard error, and a progress "
-             "bar only when that is a terminal.");
+    line(to, "evidencectl connects to the control socket as the operator, or to --server as the user of a bearer "
+             "token. Results go to standard output: a new id, a table, or with --json the raw response. Messages go to "
+             "standard error, with a progress bar if it is a terminal.");
     evd_buffer_add_text(to, EVD_TEXT(".PP\n"));
-    line(to, "Whatever changes something carries an Idempotency-Key, new for each run. While the service is busy or "
-             "cannot be reached, the same request is sent again under the same key, for --wait seconds; what took "
-             "effect already is then answered and not done again. A run that gave up tells its key, for a later "
-             "repetition with --key.");
+    line(to, "Each run uses a new Idempotency-Key. While the service is busy or unreachable, evidencectl retries with "
+             "the same key for --wait seconds, so a command takes effect once. A run that gives up prints its key; "
+             "pass it as --key to resume.");
     put_verbs(to);
     evd_roff_section(to, "COMMON OPTIONS");
     put_options(to, shared | EVD_CTL_TAKES(HELP) | EVD_CTL_TAKES(VERSION));

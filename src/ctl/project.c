@@ -20,8 +20,7 @@ const struct evd_ctl_verb evd_ctl_verb_project_create = {
     .most = 1,
     .takes = EVD_CTL_CHANGING,
     .summary = "Create a project and print its id.",
-    .details = "Who creates it is its administrator: over the control socket the operator, who may then set its "
-               "members, forms and stages.",
+    .details = "The creator becomes its administrator. Over the control socket that is the operator.",
     .example = "export EVIDENCED_PROJECT=$(evidencectl project create 'Asthma self-management')",
     .run = create,
 };
@@ -35,7 +34,7 @@ const struct evd_ctl_verb evd_ctl_verb_project_list = {
     .name = "project list",
     .operands = "",
     .takes = EVD_CTL_READING,
-    .summary = "List the caller's projects, with their roles; over the control socket all there are.",
+    .summary = "List the caller's projects and roles, or all projects over the control socket.",
     .run = list_projects,
 };
 
@@ -77,8 +76,8 @@ static enum evd_ctl_exit set_roles(struct evd_ctl *ctl) {
 }
 
 #define MEMBER_DETAILS                                                                                                 \
-    "INVESTIGATOR is the id records know the person by, a UUID. With --issuer it is the subject of their tokens, and " \
-    "the id is worked out as the daemon does it. Prints the id."
+    "INVESTIGATOR is the user's UUID. With --issuer it is the subject of their tokens, and "                           \
+    "the UUID is derived from it. Prints the id."
 
 const struct evd_ctl_verb evd_ctl_verb_member_set = {
     .name = "member set",
@@ -88,7 +87,7 @@ const struct evd_ctl_verb evd_ctl_verb_member_set = {
     .most = EVD_CTL_OPERANDS - 2,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(ISSUER),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Make a person a member with these roles and no others.",
+    .summary = "Add a member, or replace a member's roles.",
     .details = MEMBER_DETAILS " Roles: admin, reviewer, reconciler, queryReviewer, observer.",
     .example = "evidencectl member set --issuer https://login.example.org ada reviewer",
     .run = set_roles,
@@ -102,8 +101,8 @@ const struct evd_ctl_verb evd_ctl_verb_member_remove = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(ISSUER),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Take all roles from a member; what they did stays.",
-    .details = "It holds for every call that is answered later. " MEMBER_DETAILS,
+    .summary = "Remove all of a member's roles. Their work remains.",
+    .details = "The change applies to every later response. " MEMBER_DETAILS,
     .run = set_roles,
 };
 

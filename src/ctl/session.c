@@ -78,7 +78,7 @@ const struct evd_ctl_verb evd_ctl_verb_draft_show = {
     .most = 1,
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Show whether a session has a draft, who holds it and until when; never what is in it.",
+    .summary = "Show a draft's holder and lease, without its content.",
     .run = draft_show,
 };
 
@@ -101,7 +101,7 @@ const struct evd_ctl_verb evd_ctl_verb_draft_release = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Take a draft from the tab that holds it, so that another can go on; what was typed stays.",
-    .details = "It is recorded who did. Prints the session's id.",
+    .summary = "Release a draft's lease so that another tab can edit it. The content is unchanged.",
+    .details = "The release is recorded in the history. Prints the session's id.",
     .run = draft_release,
 };

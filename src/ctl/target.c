@@ -72,14 +72,14 @@ static enum evd_ctl_exit check_url(struct evd_ctl *ctl, const char *url) {
     bool fits = parts_read(url, &parts);
     bool is_plain = fits && strcmp(parts.scheme, "http") == 0;
     if (!fits || (!is_plain && strcmp(parts.scheme, "https") != 0))
-        status = evd_ctl_misuse(ctl, "--server is a URL such as https://review.example.org.");
+        status = evd_ctl_misuse(ctl, "--server must be a URL such as https://review.example.org.");
     else if (parts.user != NULL || parts.password != NULL)
-        status = evd_ctl_misuse(ctl, "--server takes no name and password: who calls is in the token of --token-file.");
+        status = evd_ctl_misuse(ctl, "--server must not contain a user name or password; use --token-file.");
     else if (parts.query != NULL || parts.fragment != NULL)
         status = evd_ctl_misuse(ctl, "--server takes a URL without a query or a fragment.");
     else if (is_plain && !evd_ctl_target_is_loopback(parts.host) && !evd_ctl_has(ctl, EVD_CTL_OPTION_PLAIN_HTTP))
-        status = evd_ctl_misuse(ctl, "Over http the token could be read on the way to another host: use https, or "
-                                     "--plain-http if that is how it must be.");
+        status = evd_ctl_misuse(
+            ctl, "http would send the token to another host unencrypted: use https, or allow it with --plain-http.");
     parts_done(&parts);
     return status;
 }
@@ -100,7 +100,7 @@ static enum evd_ctl_exit read_token(struct evd_ctl *ctl, const char **ret_token)
     if (status != EVD_CTL_DONE) return status;
     text = evd_text_trim(text);
     if (!is_token(text))
-        return EVD_CTL_FAIL(ctl, "%s holds no token: it is one word, as `evidencectl token` prints it.", path);
+        return EVD_CTL_FAIL(ctl, "%s must contain a single token, as printed by `evidencectl token`.", path);
     *ret_token = evd_text_copy(&ctl->arena, text).bytes;
     return EVD_CTL_DONE;
 }

@@ -70,14 +70,14 @@ static bool take(void *self, const char *bytes, size_t size_bytes) {
 static enum evd_ctl_exit conclude(struct evd_ctl *ctl, struct findings *findings) {
     const json_t *summary = json_object_get(findings->last, "summary"), *told = json_object_get(summary, "findings");
     if (findings->is_odd || !json_is_integer(told))
-        return EVD_CTL_FAIL(ctl, "The verification broke off: it did not end with its summary. Run it again.");
+        return EVD_CTL_FAIL(ctl, "The verification ended without its summary. Run it again.");
     json_int_t count = json_integer_value(told);
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) {
         if (findings->count > 0) (void)fputc('\n', stdout);
         evd_ctl_show_object(ctl, summary, NULL);
     }
     if (count == 0 && findings->count == 0) return EVD_CTL_DONE;
-    evd_ctl_complain(ctl, "Something is wrong with the stored records; nothing was changed.");
+    evd_ctl_complain(ctl, "The stored records are inconsistent; nothing was changed.");
     evd_ctl_add(ctl, "Keep the data directory as it is for analysis, and restore a backup that verifies.");
     return EVD_CTL_FOUND;
 }
@@ -109,7 +109,7 @@ const struct evd_ctl_verb evd_ctl_verb_verify = {
     .operands = "",
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Have the daemon check a project's records against each other, without changing anything.",
-    .details = "Prints every finding on a line, then what was looked at. Exits 6 when there is a finding.",
+    .summary = "Check the consistency of a project's records. Changes nothing.",
+    .details = "Prints one line per finding, then the record counts. Exits 6 when there is a finding.",
     .run = verify,
 };

@@ -236,7 +236,7 @@ static void explain(struct exchange *exchange, CURLcode code) {
     (void)curl_easy_getinfo(exchange->wire->handle, CURLINFO_OS_ERRNO, &error);
     const char *why = exchange->error[0] != '\0' ? exchange->error : curl_easy_strerror(code);
     if (answer->trouble == EVD_CTL_UNREACHED && error != 0) why = strerrordesc_np((int)error);
-    if (answer->trouble == EVD_CTL_TOO_LONG) why = "the answer is too long";
+    if (answer->trouble == EVD_CTL_TOO_LONG) why = "the response is too long";
     (void)snprintf(answer->why, sizeof answer->why, "%s", why);
 }
 

@@ -17,15 +17,15 @@ static void on_changed(void *self, enum evd_fleet_state state) {
         struct evd_text message;
     } lines[] = {
         [EVD_FLEET_JOINING] = {"instance-joining", EVD_LOG_WARN,
-                               EVD_TEXT_INIT("The others took this instance for dead. It begins anew.")},
-        [EVD_FLEET_HELD_BACK] = {"instance-held-back", EVD_LOG_WARN,
-                                 EVD_TEXT_INIT("Nothing is written until the last instance of an older version that "
-                                               "must not write beside this one has ended.")},
+                               EVD_TEXT_INIT("This instance's registration expired. It is registering again.")},
+        [EVD_FLEET_HELD_BACK] =
+            {"instance-held-back", EVD_LOG_WARN,
+             EVD_TEXT_INIT("Writes are disabled until all instances of an incompatible older version have stopped.")},
         [EVD_FLEET_SERVING] = {"instance-serving", EVD_LOG_INFO, EVD_TEXT_INIT("This instance may write.")},
-        [EVD_FLEET_TOO_OLD] = {"instance-too-old", EVD_LOG_ERROR,
-                               EVD_TEXT_INIT("A newer version has written to this store what this one must not write "
-                                             "beside. Start the newer one.")},
-        [EVD_FLEET_LEFT] = {"instance-left", EVD_LOG_INFO, EVD_TEXT_INIT("This instance writes nothing any more.")},
+        [EVD_FLEET_TOO_OLD] =
+            {"instance-too-old", EVD_LOG_ERROR,
+             EVD_TEXT_INIT("An incompatible newer version has written to this store. Start the newer version.")},
+        [EVD_FLEET_LEFT] = {"instance-left", EVD_LOG_INFO, EVD_TEXT_INIT("This instance has stopped writing.")},
     };
     const struct evd_daemon *daemon = self;
     const struct evd_log_field fields[] = {EVD_LOG_FIELD_TEXT("address", evd_text_from(daemon->address)),

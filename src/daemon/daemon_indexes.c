@@ -31,7 +31,7 @@ static void tell(void *self, const struct evd_mongo_building *building) {
     switch (building->stage) {
     case EVD_MONGO_BEGUN:
         (void)fprintf(teller->to, "%s: building %s\n", building->collection,
-                      building->indexes[0] == '\0' ? "goes on, as begun before" : building->indexes);
+                      building->indexes[0] == '\0' ? "already in progress" : building->indexes);
         teller->percent = teller->told_ms = 0;
         break;
     case EVD_MONGO_BUILDING: tell_progress(teller, building); break;
@@ -46,7 +46,7 @@ static void tell(void *self, const struct evd_mongo_building *building) {
 static bool build(const struct evd_mongo_options *options, struct teller *teller, char *ret_error) {
     char error[EVD_MONGO_ERROR_BYTES] = "";
     if (!evd_mongo_build_indexes(options, tell, teller, error)) return evd_daemon_fail(ret_error, "%s", error);
-    if (!teller->has_told) (void)fprintf(teller->to, "Every index is there.\n");
+    if (!teller->has_told) (void)fprintf(teller->to, "All indexes are built.\n");
     return true;
 }
 
@@ -56,7 +56,7 @@ int evd_daemon_build_indexes(const struct evd_config *config, const struct evd_c
     struct evd_mongo_options options;
     struct teller teller = {.to = to};
     if (evd_config_store(config) == EVD_CONFIG_STORE_EMBEDDED) {
-        (void)fprintf(to, "The store in the data directory keeps its indexes itself: there is nothing to build.\n");
+        (void)fprintf(to, "The embedded store builds its indexes at start-up: there is nothing to build.\n");
         return 0;
     }
     evd_arena_init(&arena, EVD_MIB);

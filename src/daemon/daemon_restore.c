@@ -46,7 +46,7 @@ static int restore(const char *data, const char *from, char *ret_error) {
 
 int evd_daemon_restore(const struct evd_config *config, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     if (evd_config_store(config) == EVD_CONFIG_STORE_MONGODB)
-        return failed(ret_error, "--restore", "MongoDB keeps the records; restore them with mongorestore");
+        return failed(ret_error, "--restore", "the store is MongoDB; restore it with mongorestore");
     const char *data = evd_config_text(config, EVD_CONFIG_DATA).bytes;
     if (strlen(data) > PATH_BYTES - sizeof "/store.restoring") return failed(ret_error, data, "the path is too long");
     int held = evd_daemon_hold_data(data, ret_error);

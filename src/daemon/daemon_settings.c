@@ -76,6 +76,6 @@ void evd_daemon_reload(struct evd_daemon *daemon) {
     if (setjmp(escape) == 0)
         reload_within(daemon, &arena);
     else
-        log_sentence(daemon, EVD_LOG_ERROR, "configuration-refused", EVD_TEXT("There is no memory to read it."));
+        log_sentence(daemon, EVD_LOG_ERROR, "configuration-refused", EVD_TEXT("Out of memory."));
     evd_arena_done(&arena);
 }

@@ -74,7 +74,7 @@ static double read_misplaced(void *self, size_t first, size_t second) {
 struct evd_metrics *evd_metrics_new(void) {
     static const struct evd_metric_family misplaced = {
         .name = "evidenced_metrics_misplaced_total",
-        .help = "Counts whose labels were not expected together; each is a fault in the daemon."};
+        .help = "Samples with an unexpected label combination. Each indicates a bug in the daemon."};
     struct evd_metrics *metrics = calloc(1, sizeof *metrics);
     if (metrics == NULL) return NULL;
     evd_arena_init(&metrics->arena, 16 * EVD_MIB);

@@ -47,7 +47,7 @@ static bool read_string(const struct reading *reading, const struct place *place
     if (!json_is_string(json)) return REFUSE(reading, place, "A string is expected here.");
     struct evd_text text = string_of(json);
     if (text.size_bytes > max)
-        return REFUSE(reading, place, "This text has %zu bytes; at most %u are taken.", text.size_bytes, max);
+        return REFUSE(reading, place, "This text has %zu bytes; the limit is %u.", text.size_bytes, max);
     *ret_text = evd_text_copy(reading->arena, text);
     return true;
 }
@@ -79,7 +79,7 @@ static bool read_name(const struct reading *reading, const struct place *place, 
                       const struct evd_field *field, struct evd_name *ret_name) {
     if (!json_is_string(json)) return REFUSE(reading, place, "A name is expected here.");
     int value = evd_names_find(field->names, string_of(json));
-    if (value == 0) return REFUSE(reading, place, "This is not one of the names of %s.", field->names->set);
+    if (value == 0) return REFUSE(reading, place, "This is not a valid %s.", field->names->set);
     *ret_name = (struct evd_name){.value = value};
     return true;
 }
@@ -87,7 +87,7 @@ static bool read_name(const struct reading *reading, const struct place *place, 
 static bool open_array(const struct reading *reading, const struct place *place, const json_t *json, uint32_t max) {
     if (!json_is_array(json)) return REFUSE(reading, place, "A list is expected here.");
     if (json_array_size(json) > max)
-        return REFUSE(reading, place, "This list has %zu elements; at most %u are taken.", json_array_size(json), max);
+        return REFUSE(reading, place, "This list has %zu elements; the limit is %u.", json_array_size(json), max);
     return true;
 }
 
@@ -150,7 +150,7 @@ static bool read_value(const struct reading *reading, const struct place *place,
     if (json_is_integer(json)) {
         int64_t number = json_integer_value(json);
         if (number > largest_exact || number < -largest_exact)
-            return REFUSE(reading, place, "An integer answer lies within ±9007199254740991.");
+            return REFUSE(reading, place, "An integer answer must be within ±9007199254740991.");
         *ret_value = (struct evd_answer_value){.kind = EVD_ANSWER_INTEGER, .integer = number};
         return true;
     }
@@ -166,7 +166,7 @@ static bool read_value(const struct reading *reading, const struct place *place,
         ret_value->kind = EVD_ANSWER_TEXTS;
         return read_strings(reading, place, json, EVD_ANSWER_TEXTS_MOST, EVD_ANSWER_TEXT_BYTES, &ret_value->texts);
     }
-    if (json_is_real(json)) return REFUSE(reading, place, "A decimal answer is given as a string, digit for digit.");
+    if (json_is_real(json)) return REFUSE(reading, place, "Send a decimal answer as a string, to preserve its digits.");
     return REFUSE(reading, place,
                   "An answer is a string, a whole number, true, false, or a list of strings or of points.");
 }
@@ -197,7 +197,7 @@ static bool read_member(const struct reading *reading, const struct place *place
     case EVD_KIND_BYTES:
     case EVD_KIND_MEMBERS: break; /* only ever shown */
     }
-    return REFUSE(reading, place, "This member is not taken.");
+    return REFUSE(reading, place, "This member is not accepted.");
 }
 
 static const struct evd_field *field_named(const struct evd_type *type, const char *key) {
@@ -211,7 +211,7 @@ static bool refuse_unknown(const struct reading *reading, const struct place *pl
     enum { SHOWN_BYTES = 60 };
     for (size_t i = 0; key[i] != '\0'; i++)
         if (i >= SHOWN_BYTES || key[i] == '~' || key[i] == '/' || key[i] < 0x20 || (uint8_t)key[i] >= 0x7F)
-            return REFUSE(reading, place, "There is a member here that this request does not have.");
+            return REFUSE(reading, place, "This object has an unknown member.");
     struct place member = {.above = place, .member = evd_text_copy(reading->arena, evd_text_from(key)).bytes};
     return REFUSE(reading, &member, "This request has no member of that name.");
 }

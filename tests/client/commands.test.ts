@@ -98,7 +98,7 @@ function tokenOf(token: (renew: boolean) => Promise<string>, ...lines: Line[]) {
 test('when there is no token the person has to sign in: nothing was sent, and nothing is left open', async () => {
   const { script, commands } = tokenOf(async () => { throw new Error('the sign-in has expired'); });
   const result = await send(commands, { intent: 'a' });
-  assert.deepEqual([result.outcome, 'detail' in result && result.detail, commands.pending('a')], ['Unauthenticated', 'You are signed out. Sign in again to go on.', null]);
+  assert.deepEqual([result.outcome, 'detail' in result && result.detail, commands.pending('a')], ['Unauthenticated', 'You are signed out. Sign in again to continue.', null]);
   assert.equal(script.asked.length, 0);
   const renewed = tokenOf(async renew => { if (renew) throw new Error('no'); return 'old'; }, problem('Unauthenticated', 401));
   assert.equal((await send(renewed.commands, { intent: 'a' })).outcome, 'Unauthenticated');

@@ -224,7 +224,7 @@ START_TEST(a_second_daemon_on_one_directory_is_refused) {
     evd_daemon_process_init(&second);
     (void)snprintf(second.directory, sizeof second.directory, "%s", process.directory);
     ck_assert_int_eq(evd_daemon_process_fail(&second), 1);
-    ck_assert(evd_daemon_process_has_logged(&second, "evidenced: Another process serves"));
+    ck_assert(evd_daemon_process_has_logged(&second, "evidenced: Another process is using"));
     second.arguments[0] = "--control";
     second.arguments[1] = other;
     ck_assert_int_eq(evd_daemon_process_fail(&second), 1);

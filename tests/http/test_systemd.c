@@ -174,7 +174,7 @@ START_TEST(more_than_one_socket_is_refused) {
     process.handed = listen_somewhere(&port);
     process.variables[1] = "LISTEN_FDS=2";
     ck_assert_int_eq(evd_daemon_process_fail(&process), 1);
-    ck_assert(evd_daemon_process_has_logged(&process, "More than one socket was handed over"));
+    ck_assert(evd_daemon_process_has_logged(&process, "passed more than one socket"));
     (void)close(process.handed);
     finish();
 }
@@ -188,7 +188,7 @@ START_TEST(a_socket_that_is_handed_over_is_not_served_without_keys) {
     process.handed = listen_somewhere(&port);
     process.variables[1] = "LISTEN_FDS=1";
     ck_assert_int_eq(evd_daemon_process_fail(&process), 1);
-    ck_assert(evd_daemon_process_has_logged(&process, "nothing is public without authentication"));
+    ck_assert(evd_daemon_process_has_logged(&process, "needs token-jwks for authentication"));
     (void)close(process.handed);
     finish();
 }

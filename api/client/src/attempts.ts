@@ -87,7 +87,7 @@ function afterExchange(exchange: Exchange, tried: number, random: () => number):
     case 'again': {
       const { problem, retryAfterMs } = judged;
       const fate: Last = problem === null
-        ? { kind: 'unanswered', cause: new Error(`answered ${answer.status} by something in between`), retryAfterMs }
+        ? { kind: 'unanswered', cause: new Error(`a proxy returned ${answer.status}`), retryAfterMs }
         : { kind: 'refused', problem, retryAfterMs: retryAfterMs ?? 0 };
       return { fate, wait: waitAfter(retryAfterMs, tried, random), problem };
     }

@@ -64,7 +64,7 @@ export async function answerOf(response: Response): Promise<Answer> {
   try {
     json = /\bjson\b/.test(type) && text !== '' ? JSON.parse(text) : undefined;
   } catch (cause) {
-    throw new Error('the answer was cut off', { cause });
+    throw new Error('the response was cut off', { cause });
   }
   return { status: response.status, headers: response.headers, text, json, problem: problemOf(type, json) };
 }
@@ -93,7 +93,7 @@ export class Wire {
   async exchange(sent: Sent, signal?: AbortSignal): Promise<Exchange> {
     const limit = new AbortController();
     const most = sent.attemptMs ?? this.#options.attemptMs ?? ATTEMPT_MS;
-    const give = this.timers.after(most, () => limit.abort(new Error('no answer in time')));
+    const give = this.timers.after(most, () => limit.abort(new Error('the request timed out')));
     const stop = () => limit.abort(signal?.reason);
     signal?.addEventListener('abort', stop, { once: true });
     try {
@@ -146,7 +146,7 @@ export class Wire {
 /** What the service would answer without a token. */
 function signedOut(): Response {
   const problem = {
-    type: 'urn:evidenced:problem:unauthenticated', title: 'Sign in first', status: 401, detail: 'You are signed out. Sign in again to go on.',
+    type: 'urn:evidenced:problem:unauthenticated', title: 'Sign in first', status: 401, detail: 'You are signed out. Sign in again to continue.',
     outcome: 'Unauthenticated', retryable: false,
   };
   return new Response(JSON.stringify(problem), { status: 401, headers: { 'Content-Type': 'application/problem+json' } });

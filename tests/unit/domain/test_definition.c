@@ -173,7 +173,7 @@ START_TEST(an_error_tells_question_path_rule_expected_and_found) {
     json_t *members = members_of(&errors.items[0]);
     json_t *expected = quoted("{'question':'a','path':[],'rule':'min','expected':'9','found':'10'}");
     ck_assert(json_equal(members, expected));
-    ck_assert(evd_text_equal(errors.items[0].message, EVD_TEXT("The smallest answer is larger than the largest one.")));
+    ck_assert(evd_text_equal(errors.items[0].message, EVD_TEXT("The minimum is larger than the maximum.")));
     json_decref(members);
     json_decref(expected);
     end();

@@ -60,7 +60,8 @@ START_TEST(the_text_is_what_prometheus_expects_to_the_byte) {
     evd_histogram_observe(histogram, 1, 0, 40000000);
     ck_assert_str_eq(
         rendered(metrics),
-        "# HELP evidenced_metrics_misplaced_total Counts whose labels were not expected together; each is a fault in "
+        "# HELP evidenced_metrics_misplaced_total Samples with an unexpected label combination. Each indicates a bug "
+        "in "
         "the daemon.\n"
         "# TYPE evidenced_metrics_misplaced_total counter\n"
         "evidenced_metrics_misplaced_total 0\n"

@@ -81,14 +81,14 @@ static const struct refusal misfits[] = {
     {WITH(",\"\":1"), "/", "no member of that name"},
     {WITH(",\"trunk\":{\"order\":1,\"best\":null,\"x\":[]}"), "/trunk/x", "no member of that name"},
     {WITH(",\"branches\":[{\"order\":1,\"best\":{\"name\":\"n\",\"x\":1}}]"), "/branches/0/best/x", "no member"},
-    {WITH(",\"a/b\":1"), "", "a member here"},
-    {WITH(",\"a~b\":1"), "", "a member here"},
-    {WITH(",\"\\u0007\":1"), "", "a member here"},
-    {WITH(",\"\\u007f\":1"), "", "a member here"},
-    {WITH(",\"\xC3\xA9\":1"), "", "a member here"},
+    {WITH(",\"a/b\":1"), "", "an unknown member"},
+    {WITH(",\"a~b\":1"), "", "an unknown member"},
+    {WITH(",\"\\u0007\":1"), "", "an unknown member"},
+    {WITH(",\"\\u007f\":1"), "", "an unknown member"},
+    {WITH(",\"\xC3\xA9\":1"), "", "an unknown member"},
     {WITH(",\"trunk\":{\"order\":1,\"best\":null,\"123456789012345678901234567890123456789012345678901234567890"
           "1\":1}"),
-     "/trunk", "a member here"},
+     "/trunk", "an unknown member"},
     /* identifiers */
     {EVD_TEXT_INIT("{" ID ",\"title\":\"t\",\"count\":1,\"anyNumber\":null,\"studyId\":null,\"notes\":null,"
                    "\"stages\":[\"ab000000-0000-0000-0000-000000000000\",\"x\"]}"),
@@ -115,19 +115,19 @@ static const struct refusal misfits[] = {
     {WITH(",\"stamp\":\" 1\""), "/stamp", "stamp"},
     {WITH(",\"stamp\":\"0x1\""), "/stamp", "stamp"},
     {WITH(",\"stamp\":\"18446744073709551616\""), "/stamp", "stamp"},
-    {WITH(",\"role\":\"Admin\""), "/role", "not one of the names"},
-    {WITH(",\"role\":\"\""), "/role", "not one of the names"},
+    {WITH(",\"role\":\"Admin\""), "/role", "not a valid"},
+    {WITH(",\"role\":\"\""), "/role", "not a valid"},
     {WITH(",\"role\":1"), "/role", "name is expected"},
     {WITH(",\"tags\":{}"), "/tags", "list is expected"},
     {WITH(",\"tags\":\"a\""), "/tags", "list is expected"},
-    {WITH(",\"tags\":[\"a\",\"b\",\"c\",\"d\"]"), "/tags", "4 elements; at most 3"},
+    {WITH(",\"tags\":[\"a\",\"b\",\"c\",\"d\"]"), "/tags", "4 elements; the limit is 3"},
     {WITH(",\"tags\":[\"a\",7]"), "/tags/1", "string"},
-    {WITH(",\"tags\":[\"123456\"]"), "/tags/0", "6 bytes; at most 5"},
-    {WITH(",\"tags\":[\"\xC3\xA9\xC3\xA9\xC3\xA9\"]"), "/tags/0", "6 bytes; at most 5"},
+    {WITH(",\"tags\":[\"123456\"]"), "/tags/0", "6 bytes; the limit is 5"},
+    {WITH(",\"tags\":[\"\xC3\xA9\xC3\xA9\xC3\xA9\"]"), "/tags/0", "6 bytes; the limit is 5"},
     {WITH(",\"branches\":{}"), "/branches", "list is expected"},
     /* answers */
-    {WITH(",\"value\":1.5"), "/value", "decimal answer is given as a string"},
-    {WITH(",\"value\":1e3"), "/value", "decimal answer is given as a string"},
+    {WITH(",\"value\":1.5"), "/value", "decimal answer as a string"},
+    {WITH(",\"value\":1e3"), "/value", "decimal answer as a string"},
     {WITH(",\"value\":9007199254740992"), "/value",
      "\xC2\xB1"
      "9007199254740991"},
@@ -148,7 +148,7 @@ static const struct refusal misfits[] = {
     {WITH(",\"value\":[{\"time\":\"0\",\"average\":\"1\",\"error\":[]}]"), "/value/0/error", "string"},
     {WITH(",\"value\":[{\"time\":\"0\",\"average\":\"1\",\"n\":\"3\"}]"), "/value/0/n", "no member of that name"},
     {WITH(",\"value\":[{\"time\":\"12345678901234567890123456789012345678901\",\"average\":\"1\"}]"), "/value/0/time",
-     "41 bytes; at most 40"},
+     "41 bytes; the limit is 40"},
 };
 
 START_TEST(what_does_not_fit_is_refused_at_its_place) {
@@ -426,7 +426,7 @@ START_TEST(what_is_only_shown_is_not_taken) {
     struct evd_text body = EVD_TEXT("{\"at\":\"2026-03-01T09:30:00.000Z\"}");
     ck_assert_int_eq(answer_to(&evd_type_sample_view, body, &fault), NOT_READ);
     ck_assert(evd_text_equal(fault.pointer, EVD_TEXT("/at")));
-    ck_assert(contains(fault.message, "not taken"));
+    ck_assert(contains(fault.message, "not accepted"));
 }
 END_TEST
 
