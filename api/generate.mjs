@@ -153,7 +153,7 @@ function answerValue() {
 
 function errorCodes() {
   const lines = tables.errorCodes.map(({ code, sentence }) => `- \`${code}\`: ${sentence}`);
-  return { type: 'string', description: `What is wrong.\n\n${lines.join('\n')}`, enum: tables.errorCodes.map(({ code }) => code) };
+  return { type: 'string', description: `The error code.\n\n${lines.join('\n')}`, enum: tables.errorCodes.map(({ code }) => code) };
 }
 
 // Problems.
@@ -264,21 +264,21 @@ function headerParameters() {
   const made = components.parameters;
   made.IdempotencyKey = {
     name: 'Idempotency-Key', in: 'header', required: true, schema: { type: 'string', format: 'uuid' },
-    description: 'A UUID the client makes up, of any version but 8: new for each command, the same when a command is sent again.',
+    description: 'A client-generated UUID of any version except 8. Use a new one per command and the same one for retries.',
     example: '4e5f6071-8293-44a5-b6c7-d8e9f0011223',
   };
   made.IfNoneMatch = {
     name: 'If-None-Match', in: 'header', schema: { type: 'string' },
-    description: 'The `ETag` of what the client has: a 304 says that it is still so.',
+    description: 'The cached `ETag`. The response is 304 if it is current.',
   };
   made.IfMatch = {
     name: 'If-Match', in: 'header', schema: { type: 'string' },
-    description: 'The `ETag` of what is to be changed, as the client last saw it: 412 when it is another one by now. At most 1 KiB, once.',
+    description: 'The last `ETag` the client saw. The response is 412 if it has changed. One header, at most 1 KiB.',
     example: '"7"',
   };
   made.IfNoneThere = {
     name: 'If-None-Match', in: 'header', schema: { type: 'string' },
-    description: '`*`: only when there is none yet; 412 when there is. One of this and `If-Match` is needed, else 428.',
+    description: '`*`: create only; 412 if the resource exists. A request without this or `If-Match` gets 428.',
     example: '*',
   };
   made.LockToken = {
@@ -287,7 +287,7 @@ function headerParameters() {
   };
   made.Prefer = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
-    description: `\`wait=N\`: the answer may take up to N seconds (at most ${tables.limits.waitSeconds}), and is that of the finished work when it is done by then. Anything else is ignored.`,
+    description: `\`wait=N\`: wait up to N seconds (at most ${tables.limits.waitSeconds}) for the operation to finish. Other preferences are ignored.`,
     example: 'wait=10',
   };
 }
@@ -369,9 +369,9 @@ function accepted(command) {
   const schemas = [...new Set([command.answer, view.answer])].map(type => structure(type, false));
   const example = words('operations', command.name, 'response');
   return {
-    200: { description: 'It is settled: the client preferred to wait, and this is what came of it.', headers, content: content(view) },
+    200: { description: 'The finished operation, if the client sent `Prefer: wait`.', headers, content: content(view) },
     202: {
-      description: 'It is accepted and under way. The receipt; or, when the client preferred to wait, the operation as it stands.',
+      description: 'Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation.',
       headers: { ...headers, 'Retry-After': ref('headers', 'AskAgain') },
       content: { 'application/json': { schema: schemas.length === 1 ? schemas[0] : { anyOf: schemas }, example } },
     },
@@ -380,10 +380,10 @@ function accepted(command) {
 
 function success(command) {
   if (command.beginsOperation) return accepted(command);
-  const streamed = command.streamed ? ' In pieces: one whose end is missing is not whole.' : '';
+  const streamed = command.streamed ? ' Streamed; discard a truncated response.' : '';
   const responses = {
     200: {
-      description: command.writes ? 'It took effect; the receipt.' : `What is there.${streamed}`,
+      description: command.writes ? 'The receipt of the committed command.' : `The resource.${streamed}`,
       headers: answerHeaders(command),
       content: content(command),
     },
@@ -441,19 +441,19 @@ function commonComponents() {
   const { schemas, responses, headers, securitySchemes } = components;
   schemas.AnswerValue = answerValue();
   schemas.ErrorCode = errorCodes();
-  schemas.RefusalReason = { type: 'string', description: 'Which rule does not allow it.', enum: tables.reasons };
+  schemas.RefusalReason = { type: 'string', description: 'The rule that refused the request.', enum: tables.reasons };
   headers.RequestId = { description: "The request's id, for the operator's log.", schema: { type: 'string' } };
-  headers.ETag = { description: 'Of this answer; for `If-None-Match` and, where it is taken, `If-Match`.', schema: { type: 'string' } };
-  headers.ETagOfOnePiece = { description: 'Of this answer; for `If-None-Match`. Only of one small enough to come in one piece.', schema: { type: 'string' } };
+  headers.ETag = { description: 'For `If-None-Match` and, where supported, `If-Match`.', schema: { type: 'string' } };
+  headers.ETagOfOnePiece = { description: 'For `If-None-Match`. Present only if the response is not streamed.', schema: { type: 'string' } };
   headers.CacheControl = { description: '`no-store`, or `private, immutable` for what never changes.', schema: { type: 'string' } };
-  headers.IdempotencyReplayed = { description: '`true` when the command took effect before and this is the answer it had then.', schema: { type: 'string', const: 'true' } };
-  headers.RetryAfter = { description: 'Seconds to wait; there when `retryable` is true.', schema: { type: 'integer', minimum: 1 } };
-  headers.AskAgain = { description: 'Seconds after which it is worth asking again; there while it is under way.', schema: { type: 'integer', minimum: 1 } };
-  headers.Location = { description: 'Where the operation is to be read.', schema: { type: 'string' } };
-  headers.PreferenceApplied = { description: 'How long the answer could have taken: `wait=N`. There when the client preferred to wait.', schema: { type: 'string' } };
+  headers.IdempotencyReplayed = { description: '`true` when this is the stored response of an earlier request.', schema: { type: 'string', const: 'true' } };
+  headers.RetryAfter = { description: 'Seconds to wait. Present when `retryable` is true.', schema: { type: 'integer', minimum: 1 } };
+  headers.AskAgain = { description: 'Seconds until the next poll. Present while the operation runs.', schema: { type: 'integer', minimum: 1 } };
+  headers.Location = { description: 'The URL of the operation.', schema: { type: 'string' } };
+  headers.PreferenceApplied = { description: 'The applied `wait=N`, if the client sent `Prefer: wait`.', schema: { type: 'string' } };
   headers.WwwAuthenticate = { description: 'What is wrong with the token.', schema: { type: 'string' } };
   headers.Allow = { description: 'The methods the path takes.', schema: { type: 'string' } };
-  responses.NotModified = { description: 'It is what the client has.', headers: { ETag: ref('headers', 'ETag'), 'X-Request-Id': ref('headers', 'RequestId') } };
+  responses.NotModified = { description: 'Not modified.', headers: { ETag: ref('headers', 'ETag'), 'X-Request-Id': ref('headers', 'RequestId') } };
   securitySchemes.token = {
     type: 'http', scheme: 'bearer', bearerFormat: 'JWT',
     description: 'A signed token of the configured issuer and audience. The scope `evidenced:create-project` lets its holder create projects.',
@@ -482,7 +482,7 @@ function document() {
       title: words('title'), version: tables.version, summary: words('summary'), description: words('description'),
       license: { name: 'Apache-2.0', url: 'https://www.apache.org/licenses/LICENSE-2.0' },
     },
-    servers: [{ url: 'http://127.0.0.1:8080', description: 'Where the service listens unless told otherwise.' }],
+    servers: [{ url: 'http://127.0.0.1:8080', description: 'The default address.' }],
     security: [{ token: [] }],
     tags: Object.keys(prose.tags).map(name => ({ name, description: words('tags', name) })),
     paths: paths(),
@@ -521,10 +521,10 @@ function olderDocument(document) {
 
 function givenBy(name) {
   const commands = tables.commands.filter(command => command.outcomes.includes(name)).map(command => `\`${command.name}\``);
-  if (tables.edge.includes(name)) return 'Any call may be answered so.';
-  if (commands.length === tables.commands.length) return 'Any call may be answered so.';
-  if (commands.length === 0) return 'No call of this version is answered so; the name is kept for what is to come.';
-  return `Given by ${commands.join(', ')}.`;
+  if (tables.edge.includes(name)) return 'Any route can return this outcome.';
+  if (commands.length === tables.commands.length) return 'Any route can return this outcome.';
+  if (commands.length === 0) return 'Reserved; no route returns this outcome yet.';
+  return `Returned by ${commands.join(', ')}.`;
 }
 
 const plain = schema => (schema.$ref ? schema.$ref.split('/').pop() : [schema.type].flat().join(' or '));
@@ -532,7 +532,7 @@ const plain = schema => (schema.$ref ? schema.$ref.split('/').pop() : [schema.ty
 function page(outcome) {
   const own = prose.outcomes[outcome.name] ?? {};
   const members = Object.entries(own.members ?? {}).map(([name, schema]) => {
-    const about = schema.description ?? (name === 'reason' ? 'Which rule does not allow it.' : '');
+    const about = schema.description ?? (name === 'reason' ? 'The rule that refused the request.' : '');
     return `| \`${name}\` | ${plain(schema)}${own.required?.includes(name) ? '' : ', optional'} | ${about} |`;
   });
   const retry = outcome.retryable ? `retryable after ${outcome.retrySeconds} s (\`Retry-After\`)` : 'not retryable';

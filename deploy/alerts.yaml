@@ -9,7 +9,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: No daemon is scraped
-          description: Either none runs, or Prometheus does not reach its admin-listen.
+          description: No daemon is running, or Prometheus cannot reach admin-listen.
 
       - alert: EvidencedNotServing
         # Looks back, so that a daemon that starts and ends again and again does not begin `for` anew each time. A job that
@@ -21,7 +21,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: No daemon of {{ $labels.job }} has been ready for three minutes
-          description: They are gone, end as soon as they start, or their store is away, full or recovering. Nothing that was acknowledged is lost; reviewers wait.
+          description: The daemons are down or crash at start-up, or the store is unreachable, full or recovering. Acknowledged work is safe.
 
       - alert: EvidencedFewer
         # Than in most of the last day.
@@ -32,7 +32,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Only {{ $value }} daemons of {{ $labels.job }} are scraped, fewer than usual
-          description: The others serve, but one more that goes may be missed. It ends by itself where fewer are wanted from now on.
+          description: Redundancy is reduced. After an intended scale-down this alert clears by itself.
 
       - alert: EvidencedNotReady
         expr: evidenced_ready == 0
@@ -40,21 +40,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} is not ready"
-          description: What /readyz answers says why.
+          description: The /readyz response gives the reason.
 
       - alert: EvidencedRestarts
         expr: changes(process_start_time_seconds[30m]) > 2 and on (job, instance) last_over_time(evidenced_ready[30m])
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} was restarted {{ $value }} times in half an hour"
-          description: The last lines of the log before each `listening` tell why it ended; without any it was killed, perhaps for its memory.
+          description: Read the log before each `listening` event. If it has no error, the process was killed, possibly for lack of memory.
 
       - alert: EvidencedCorrupt
         # Stays until the restart that follows the restoration.
         expr: sum by (namespace, job, instance) (evidenced_requests_total{outcome="StoreCorrupt"}) > 0
         labels: { severity: critical }
         annotations:
-          summary: A stored record of {{ $labels.instance }} is not what was written
+          summary: "{{ $labels.instance }} found a corrupt record"
           description: Keep the store for analysis and restore a backup that verifies.
 
       - alert: EvidencedDiskFails
@@ -62,7 +62,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The disk of {{ $labels.instance }} failed a write or a sync
-          description: The store reopened by itself, and nothing that was acknowledged is lost. Look at the disk before it does worse.
+          description: The store recovered and acknowledged work is safe. Check the disk.
 
       - alert: EvidencedDiskFills
         # A store in other processes says 0.
@@ -71,14 +71,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The disk of {{ $labels.instance }} will be full within two days
-          description: Below free-mib commands are refused as StoreFull until there is room.
+          description: Below free-mib, commands are refused with StoreFull.
 
       - alert: EvidencedOperationStuck
         expr: evidenced_operations_stuck > 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} operations of {{ $labels.instance }} do not go on"
+          summary: "{{ $value }} operations of {{ $labels.instance }} are stuck"
           description: A record they need cannot be read; `operation-stuck` in the log names them.
 
       - alert: EvidencedClockSkew
@@ -101,7 +101,7 @@ groups:
         expr: increase(evidenced_clock_drift_total[10m]) > 0
         labels: { severity: critical }
         annotations:
-          summary: The clock of {{ $labels.instance }} is over a minute behind what it reads
+          summary: The clock of {{ $labels.instance }} is over a minute behind stored stamps
           description: Commands are refused as ClockDrift. Either this clock is slow, or one that wrote before was ahead.
 
       - alert: EvidencedHeldBack
@@ -109,8 +109,8 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} reads, and may not write"
-          description: An older version that it must not write beside is still at work. Bring the update to its end.
+          summary: "{{ $labels.instance }} is read-only"
+          description: An incompatible older version is still running. Finish the upgrade.
 
       - alert: EvidencedFails
         expr: >-
@@ -119,8 +119,8 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.job }} fails more than one call in a hundred"
-          description: Clients keep their drafts and ask again. Metrics by outcome say what it is.
+          summary: "{{ $labels.job }} fails over 1% of requests"
+          description: Clients keep their drafts and retry. Check the request counts by outcome.
 
       - alert: EvidencedBusy
         expr: >-
@@ -129,8 +129,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.job }} turns away more than one call in twenty"
-          description: Too few workers, a slow store, or one caller that asks without pause.
+          summary: "{{ $labels.job }} rejects over 5% of requests as Busy"
+          description: Too few workers, a slow store, or one caller sending too many requests.
 
       - alert: EvidencedSlow
         expr: >-
@@ -139,12 +139,12 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: One in twenty saves of {{ $labels.job }} takes {{ $value | humanizeDuration }} or more
-          description: The store answers slowly; the dashboard shows what waits.
+          summary: The p95 Save latency of {{ $labels.job }} is {{ $value | humanizeDuration }}
+          description: Check store latency and queue lengths on the dashboard.
 
       - alert: EvidencedLogLost
         expr: increase(evidenced_log_lines_dropped_total[10m]) > 0
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has lost lines of its log"
-          description: What reads its standard error does not keep up.
+          summary: "{{ $labels.instance }} has dropped log lines"
+          description: The reader of its standard error is too slow.

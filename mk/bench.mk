@@ -14,7 +14,7 @@ STORE         ?= embedded
 
 bench-on-mongodb = $(ON_MONGODB)
 
-## make bench           measure against the floors; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
+## make bench           measure against the baselines; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
 bench: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@mkdir -p $(BUILD)/bench
 	@$(bench-on-$(STORE)) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/bench --out $(BUILD)/bench/results.json \
@@ -26,10 +26,10 @@ OVERLOAD_SECONDS ?= 2
 
 .PHONY: soak overload slow-clients check-load
 
-## make soak            a million commands: memory, descriptors and latency stay, nothing is lost; SOAK_COMMANDS=1000000
+## make soak            a million commands: memory, descriptors and latency stay stable, nothing is lost; SOAK_COMMANDS=1000000
 soak: LOAD = --commands $(SOAK_COMMANDS)
-## make overload        ten times as much as it can do: most are turned away, the others served soon
-## make slow-clients    who takes their time slows nobody else down
+## make overload        load at ten times capacity
+## make slow-clients    measure the effect of slow clients on the others
 overload slow-clients: LOAD = --seconds $(OVERLOAD_SECONDS) --rounds $(BENCH_ROUNDS)
 
 soak overload slow-clients: $(BENCH) $(PROGRAMS)

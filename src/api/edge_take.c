@@ -24,8 +24,8 @@ static struct evd_edge_reply *take_key(struct evd_edge_request *request) {
     evd_uuid key;
     if (header.bytes == NULL)
         return evd_edge_malformed(request,
-                                  EVD_TEXT("The header Idempotency-Key is missing: it holds a UUID that is new for "
-                                           "each command and the same when a command is sent again."),
+                                  EVD_TEXT("The header Idempotency-Key is missing. Send a new UUID for each command, "
+                                           "and the same one when you retry it."),
                                   member);
     if (!parse_key(evd_text_trim(header), &key) || evd_uuid_is_nil(key))
         return evd_edge_malformed(

@@ -101,16 +101,16 @@ enum evd_outcome_code evd_problem_find(struct evd_text kebab) {
 
 static const char *what_to_do(const struct evd_outcome_entry *entry, enum evd_outcome_code code) {
     if (code == EVD_OUTCOME_UNKNOWN)
-        return "Send the same request again, with the same `Idempotency-Key`: it takes effect once, whatever happened.";
+        return "Retry with the same `Idempotency-Key`. The command takes effect only once.";
     if (entry->retryable && entry->status == 409)
-        return "Wait as long as `Retry-After` says and send the same request again, with the same `Idempotency-Key`.";
-    if (entry->retryable) return "Wait as long as `Retry-After` says and send the request again.";
+        return "Wait `Retry-After` seconds, then retry with the same `Idempotency-Key`.";
+    if (entry->retryable) return "Wait `Retry-After` seconds, then retry.";
     if (entry->status == 409)
         return "Sending the same request again gives the same response. Look at `detail` and the members beside it, "
                "load "
                "what changed, and let the person decide; then send a new request with a new `Idempotency-Key`.";
     if (entry->status == 401) return "Obtain a new token and send the request again.";
-    if (code == EVD_STORE_IS_CORRUPT) return "Tell the operator, with the request id.";
+    if (code == EVD_STORE_IS_CORRUPT) return "Report the request id to the operator.";
     return "Correct the request; sending the same one again gives the same response.";
 }
 

@@ -221,7 +221,7 @@ static int take_flag(struct reading *reading, int at) {
     else if (option == EVD_CONFIG_COUNT && !is_file)
         complain_unknown(reading, evd_text_print(reading->arena, "argument %d", at), name, AS_FLAG);
     else if (!has_value)
-        COMPLAIN(reading, EVD_TEXT_FMT ": expected a value behind it", EVD_TEXT_ARG(name));
+        COMPLAIN(reading, EVD_TEXT_FMT ": expected a value after it", EVD_TEXT_ARG(name));
     else if (is_file)
         take_file(reading, value, "--config");
     else
@@ -398,9 +398,7 @@ static void check_door(struct reading *reading, enum evd_config_option door) {
     if (action != EVD_ACTION_SERVE && action != EVD_ACTION_CHECK) return;
     if (reading->is_wrong[door] || reading->is_wrong[EVD_CONFIG_TOKEN_JWKS]) return;
     if (evd_config_is_local(value->text) || !is_empty(reading, EVD_CONFIG_TOKEN_JWKS)) return;
-    COMPLAIN(reading,
-             EVD_TEXT_FMT ": %s opens beyond this host; that needs token-jwks, because nothing listens there without "
-                          "authentication",
+    COMPLAIN(reading, EVD_TEXT_FMT ": %s is not a loopback address, so it needs token-jwks for authentication",
              EVD_TEXT_ARG(value->origin), evd_config_rows[door].name);
 }
 
@@ -437,7 +435,7 @@ static void check_rules(struct reading *reading) {
     check_store(reading);
     if (!wrong[EVD_CONFIG_LISTEN] && !wrong[EVD_CONFIG_ADMIN_LISTEN] && evd_text_equal(listen, admin) &&
         !ends_with(listen, EVD_TEXT(":0")))
-        COMPLAIN(reading, EVD_TEXT_FMT ": expected admin-listen to be another address than listen",
+        COMPLAIN(reading, EVD_TEXT_FMT ": expected admin-listen to differ from listen",
                  EVD_TEXT_ARG(values[EVD_CONFIG_ADMIN_LISTEN].origin));
     if (!wrong[EVD_CONFIG_DRAIN_SECONDS] && !wrong[EVD_CONFIG_DEADLINE_MS] && stop_ms > STOP_MS)
         COMPLAIN(reading, EVD_TEXT_FMT ": expected drain-seconds and deadline-ms to be at most %d seconds together",

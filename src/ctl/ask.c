@@ -90,7 +90,7 @@ static enum evd_ctl_exit open_wire(struct evd_ctl *ctl) {
     enum evd_ctl_exit status = evd_ctl_target_find(ctl, &target);
     if (status != EVD_CTL_DONE) return status;
     ctl->wire = evd_ctl_wire_open(&target);
-    return ctl->wire == NULL ? EVD_CTL_FAIL(ctl, "There is no memory left.") : EVD_CTL_DONE;
+    return ctl->wire == NULL ? EVD_CTL_FAIL(ctl, "Out of memory.") : EVD_CTL_DONE;
 }
 
 /* As long as the service asks for; else longer each time, and never the same as everybody else. */
@@ -179,13 +179,14 @@ enum evd_ctl_exit evd_ctl_ask_all(struct evd_ctl *ctl, enum evd_ctl_path path, c
     call.path = first;
     for (unsigned pages = 0; call.path != NULL && status == EVD_CTL_DONE; pages++) {
         struct evd_ctl_answer answer;
-        status = pages < MOST_PAGES ? evd_ctl_ask(ctl, &call, &answer) : EVD_CTL_FAIL(ctl, "The list does not end.");
+        status = pages < MOST_PAGES ? evd_ctl_ask(ctl, &call, &answer)
+                                    : EVD_CTL_FAIL(ctl, "The server's pagination does not advance.");
         if (status != EVD_CTL_DONE) break;
         const json_t *page = json_object_get(answer.json, "items");
         if (!evd_ctl_print_json(ctl, &answer)) (void)json_array_extend(items, (json_t *)(uintptr_t)page);
         const char *next = next_path(ctl, first, answer.json);
         if (!json_is_array(page) || (next != NULL && strcmp(next, call.path) == 0))
-            status = EVD_CTL_FAIL(ctl, "The service answered with something that is no page of a list.");
+            status = EVD_CTL_FAIL(ctl, "The response is not a list page.");
         call.path = next;
         evd_ctl_answer_done(&answer);
     }

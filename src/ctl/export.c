@@ -90,7 +90,7 @@ const struct evd_ctl_verb evd_ctl_verb_export_manifest = {
     .operands = "",
     .takes = EXPORTING | EVD_CTL_TAKES(FORM),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
-    .summary = "Export what an export holds: its counts and the largest stamp among its records, as JSON.",
+    .summary = "Export the manifest as JSON: counts and the largest stamp.",
     .run = manifest,
 };
 

@@ -64,7 +64,7 @@ enum evd_ctl_exit evd_ctl_file_read(struct evd_ctl *ctl, const char *path, size_
     (void)close(fd);
     if (got < 0) return fail(ctl, shown_name(path), error);
     if ((size_t)got > most_bytes)
-        return EVD_CTL_FAIL(ctl, "%s is larger than the %zu bytes it may have.", shown_name(path), most_bytes);
+        return EVD_CTL_FAIL(ctl, "%s is larger than the limit of %zu bytes.", shown_name(path), most_bytes);
     bytes[got] = '\0';
     *ret_text = (struct evd_text){bytes, (size_t)got};
     return EVD_CTL_DONE;
@@ -82,7 +82,7 @@ enum evd_ctl_exit evd_ctl_file_read_json(struct evd_ctl *ctl, const char *path, 
     json_t *json = json_loadb(ret_text->bytes, ret_text->size_bytes, JSON_REJECT_DUPLICATES, &error);
     json_decref(json);
     if (json != NULL) return EVD_CTL_DONE;
-    return EVD_CTL_FAIL(ctl, "%s, line %d, column %d: no JSON: %s.", shown_name(path), error.line, error.column,
+    return EVD_CTL_FAIL(ctl, "%s, line %d, column %d: invalid JSON: %s.", shown_name(path), error.line, error.column,
                         error.text);
 }
 
@@ -105,7 +105,7 @@ static bool copy(struct evd_ctl *ctl, int from, int to, size_t *ret_bytes) {
 
 static enum evd_ctl_exit copy_aside(struct evd_ctl *ctl, const char *name, int from, int *ret_file, size_t *ret_bytes) {
     FILE *aside = tmpfile();
-    if (aside == NULL) return fail(ctl, "A file in the directory for temporary files", errno);
+    if (aside == NULL) return fail(ctl, "A temporary file", errno);
     int file = copy(ctl, from, fileno(aside), ret_bytes) ? fcntl(fileno(aside), F_DUPFD_CLOEXEC, 0) : -1;
     int error = errno;
     (void)fclose(aside);

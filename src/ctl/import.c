@@ -108,7 +108,7 @@ const struct evd_ctl_verb evd_ctl_verb_import_list = {
     .operands = "",
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "List a project's imports and their undoing, the newest first.",
+    .summary = "List a project's imports and undos, newest first.",
     .run = list,
 };
 
@@ -128,7 +128,7 @@ const struct evd_ctl_verb evd_ctl_verb_import_show = {
     .most = 1,
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Show how far an import is or what came of it, with every row that needs attention.",
+    .summary = "Show an import's progress or result, with every row that needs attention.",
     .run = show,
 };
 
@@ -146,7 +146,7 @@ const struct evd_ctl_verb evd_ctl_verb_import_undo = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Remove the studies an import added, but for those somebody has worked on since.",
+    .summary = "Remove the studies an import added, except those that have been worked on.",
     .details = "Studies that stay are listed. OPERATION is the id the import printed.",
     .run = undo,
 };

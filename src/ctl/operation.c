@@ -56,7 +56,7 @@ enum evd_ctl_exit evd_ctl_operation_run(struct evd_ctl *ctl, const struct evd_ct
     evd_ctl_progress_clear(&working);
     if (status != EVD_CTL_DONE) {
         if (status != EVD_CTL_NOT_FOUND)
-            evd_ctl_add(ctl, "The operation goes on; to look at it: evidencectl import show %s", id);
+            evd_ctl_add(ctl, "The operation is still running. Check it with: evidencectl import show %s", id);
         return status;
     }
     *ret_answer = answer;

@@ -63,7 +63,7 @@ static enum evd_ctl_exit take_option(struct evd_ctl *ctl, struct arguments *argu
 }
 
 static enum evd_ctl_exit take_operand(struct evd_ctl *ctl, const char *argument) {
-    if (ctl->operand_count == EVD_CTL_OPERANDS) return evd_ctl_misuse(ctl, "There are too many words.");
+    if (ctl->operand_count == EVD_CTL_OPERANDS) return evd_ctl_misuse(ctl, "There are too many arguments.");
     ctl->operands[ctl->operand_count++] = argument;
     return EVD_CTL_DONE;
 }
@@ -159,13 +159,13 @@ static enum evd_ctl_exit check_value(struct evd_ctl *ctl, enum evd_ctl_option op
     case EVD_CTL_KIND_LIST: return EVD_CTL_DONE;
     case EVD_CTL_KIND_ID:
         if (evd_uuid_parse(text, &id)) return EVD_CTL_DONE;
-        return evd_ctl_misuse(ctl, "--%s is a UUID, such as 018f4e3a-7c1b-4d2e-9a6f-0123456789ab.", row->name);
+        return evd_ctl_misuse(ctl, "--%s must be a UUID, such as 018f4e3a-7c1b-4d2e-9a6f-0123456789ab.", row->name);
     case EVD_CTL_KIND_WORD:
         if (is_word_of(row->words, text)) return EVD_CTL_DONE;
-        return evd_ctl_misuse(ctl, "--%s is one of: %s.", row->name, row->words);
+        return evd_ctl_misuse(ctl, "--%s must be one of: %s.", row->name, row->words);
     case EVD_CTL_KIND_NUMBER:
         if (evd_text_to_u64(text, &number) && number >= row->least && number <= row->most) return EVD_CTL_DONE;
-        return evd_ctl_misuse(ctl, "--%s is a whole number from %llu to %llu.", row->name,
+        return evd_ctl_misuse(ctl, "--%s must be a whole number from %llu to %llu.", row->name,
                               (unsigned long long)row->least, (unsigned long long)row->most);
     }
     abort();
@@ -195,15 +195,15 @@ static enum evd_ctl_exit check_options(struct evd_ctl *ctl) {
 static enum evd_ctl_exit check_operands(struct evd_ctl *ctl) {
     const struct evd_ctl_verb *verb = ctl->verb;
     evd_uuid id;
-    if (verb->most == 0 && ctl->operand_count > 0)
-        return evd_ctl_misuse(ctl, "`%s` takes no words behind it.", verb->name);
+    if (verb->most == 0 && ctl->operand_count > 0) return evd_ctl_misuse(ctl, "`%s` takes no arguments.", verb->name);
     if (ctl->operand_count < verb->least || ctl->operand_count > verb->most)
         return evd_ctl_misuse(ctl, "`%s` takes: %s.", verb->name, verb->operands);
     for (size_t i = 0; i < ctl->operand_count; i++) {
         struct evd_text text = evd_text_from(ctl->operands[i]);
         if (text.size_bytes == 0) return evd_ctl_misuse(ctl, "%s must not be empty.", verb->operands);
         if (verb->operand == EVD_CTL_OPERAND_ID && !evd_uuid_parse(text, &id))
-            return evd_ctl_misuse(ctl, "%s is a UUID, such as 018f4e3a-7c1b-4d2e-9a6f-0123456789ab.", verb->operands);
+            return evd_ctl_misuse(ctl, "%s must be a UUID, such as 018f4e3a-7c1b-4d2e-9a6f-0123456789ab.",
+                                  verb->operands);
         if (verb->operand == EVD_CTL_OPERAND_MEMBER && i > 0 && !is_word_of(EVD_CTL_ROLES, text))
             return evd_ctl_misuse(ctl, "A role is one of: %s.", EVD_CTL_ROLES);
     }
@@ -226,7 +226,7 @@ static enum evd_ctl_exit miss_verb(struct evd_ctl *ctl) {
     if (ctl->operand_count == 0) return evd_ctl_misuse(ctl, "A verb is needed.");
     struct evd_text names = verbs_beginning_with(ctl, ctl->operands[0]);
     if (names.size_bytes == 0) return evd_ctl_misuse(ctl, "There is no such verb.");
-    return evd_ctl_misuse(ctl, "There is no such verb, but: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(names));
+    return evd_ctl_misuse(ctl, "There is no such verb. Try: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(names));
 }
 
 enum evd_ctl_exit evd_ctl_parse(int argc, char *const argv[], struct evd_ctl *ret_ctl) {

@@ -72,7 +72,7 @@ static void tell_errors(struct evd_ctl *ctl, const json_t *problem) {
     if (total < (json_int_t)count) total = (json_int_t)count;
     size_t shown = count < SHOWN_ERRORS ? count : SHOWN_ERRORS;
     if (total > (json_int_t)shown)
-        evd_ctl_add(ctl, "and %lld more; --json shows all that were told", (long long)total - (long long)shown);
+        evd_ctl_add(ctl, "and %lld more; --json shows the full response", (long long)total - (long long)shown);
 }
 
 /* What else the problem says that helps to go on. */
@@ -95,17 +95,17 @@ static void tell_trouble(struct evd_ctl *ctl, const struct evd_ctl_call *call, c
     case EVD_CTL_NO_TROUBLE: break;
     case EVD_CTL_UNREACHED:
         evd_ctl_complain(ctl, "There is no connection to %s: %s.", ctl->place, answer->why);
-        evd_ctl_add(ctl, is_control ? "Is evidenced running, as this user? --control names its socket; --server asks a "
-                                      "server instead."
-                                    : "Is --server right, and is the server up?");
+        evd_ctl_add(ctl, is_control
+                             ? "Is evidenced running as this user? Set its socket with --control, or use --server."
+                             : "Is --server right, and is the server up?");
         break;
     case EVD_CTL_BROKEN:
         evd_ctl_complain(ctl, "The connection to %s broke: %s.", ctl->place, answer->why);
-        if (call->is_once) evd_ctl_add(ctl, "It may have been done or not: look before you repeat it.");
+        if (call->is_once) evd_ctl_add(ctl, "The request may have taken effect: check before you repeat it.");
         break;
     case EVD_CTL_CUT_SHORT:
-        evd_ctl_complain(ctl, "The answer was cut short: %s.", answer->why);
-        evd_ctl_add(ctl, "What had come so far is not whole; run it again.");
+        evd_ctl_complain(ctl, "The response was cut short: %s.", answer->why);
+        evd_ctl_add(ctl, "The output is incomplete; run the command again.");
         break;
     case EVD_CTL_NOT_TRUSTED:
         evd_ctl_complain(ctl, "The server cannot be trusted: %s.", answer->why);
@@ -114,9 +114,9 @@ static void tell_trouble(struct evd_ctl *ctl, const struct evd_ctl_call *call, c
     case EVD_CTL_SINK_FAILED:
         if (call->is_file) evd_ctl_complain(ctl, "The file changed or could not be read while it was sent.");
         break; /* what could not be written was said where it failed */
-    case EVD_CTL_TOO_LONG: evd_ctl_complain(ctl, "The answer is longer than 64 MiB."); break;
+    case EVD_CTL_TOO_LONG: evd_ctl_complain(ctl, "The response is longer than 64 MiB."); break;
     case EVD_CTL_INTERRUPTED: evd_ctl_complain(ctl, "Interrupted."); break;
-    case EVD_CTL_IMPOSSIBLE: evd_ctl_complain(ctl, "It could not be asked: %s.", answer->why); break;
+    case EVD_CTL_IMPOSSIBLE: evd_ctl_complain(ctl, "The request failed: %s.", answer->why); break;
     }
 }
 
@@ -124,9 +124,9 @@ static void tell_unavailable(struct evd_ctl *ctl, const struct evd_ctl_answer *a
     bool is_unknown = strcmp(evd_ctl_member(answer->json, "outcome"), "OutcomeUnknown") == 0;
     evd_ctl_complain(ctl, "%s", evd_ctl_why(ctl, answer));
     if (is_unknown)
-        evd_ctl_add(ctl, "Repeating it with the same key settles it, and does nothing twice.");
+        evd_ctl_add(ctl, "Retry with the same key to get the result; the command takes effect only once.");
     else if (answer->retry_after_s > 0)
-        evd_ctl_add(ctl, "The service asks to be left alone for %ld s; --wait says how long to go on.",
+        evd_ctl_add(ctl, "The service requests a retry after %ld s; raise --wait to wait longer.",
                     answer->retry_after_s);
 }
 
@@ -140,14 +140,14 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     tell_members(ctl, answer->json);
     tell_errors(ctl, answer->json);
     if (strcmp(outcome, "CommandDigestMismatch") == 0)
-        evd_ctl_add(ctl, "Leave --key out to ask for something new.");
+        evd_ctl_add(ctl, "Omit --key to send a new command.");
     else if (json_is_true(json_object_get(answer->json, "skippable")))
         evd_ctl_add(ctl, "Correct the file; or leave refused rows out with --skip-refused.");
     else if (strcmp(code, "noKnownColumn") == 0 || strcmp(code, "noTitleColumn") == 0 ||
              strcmp(code, "sameFieldTwice") == 0)
         evd_ctl_add(ctl, "To map a column, add --map COLUMN=FIELD, as in --map Heading=title.");
     else if (strcmp(reason, "permission") == 0)
-        evd_ctl_add(ctl, "Ask as a member whose role may: --server with their token.");
+        evd_ctl_add(ctl, "Use --server with the token of a member who has the required role.");
 }
 
 static void tell_not_found(struct evd_ctl *ctl, const struct evd_ctl_answer *answer) {
@@ -155,8 +155,8 @@ static void tell_not_found(struct evd_ctl *ctl, const struct evd_ctl_answer *ans
     if (answer->status == 401)
         evd_ctl_add(ctl, "Get a new token and put it in the file of --token-file.");
     else if (evd_ctl_target_is_control(ctl))
-        evd_ctl_add(ctl, "Check the ids. The operator sees the projects made over the control socket; for others ask "
-                         "with --server as a member.");
+        evd_ctl_add(ctl, "Check the ids. The operator sees projects created over the control socket; for others, use "
+                         "--server as a member.");
     else
         evd_ctl_add(ctl, "Check the ids, and that the caller is a member of the project.");
 }
@@ -171,7 +171,7 @@ static void tell_answer(struct evd_ctl *ctl, const struct evd_ctl_answer *answer
     case EVD_CTL_FAILED:
     case EVD_CTL_MISUSED:
     case EVD_CTL_FOUND:
-        evd_ctl_complain(ctl, "%s answered with HTTP status %ld, and nothing evidenced says.", ctl->place,
+        evd_ctl_complain(ctl, "%s returned HTTP status %ld without an evidenced problem document.", ctl->place,
                          answer->status);
         evd_ctl_add(ctl, "Is that the address of evidenced?");
         break;

@@ -69,17 +69,15 @@ static void give_large_blocks_back(void) {
 
 int evd_daemon_hold_data(const char *path, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     if (mkdir(path, 0700) != 0 && errno != EEXIST) {
-        (void)evd_daemon_fail(ret_error, "The data directory %.300s cannot be made: %s.", path, strerrordesc_np(errno));
+        (void)evd_daemon_fail(ret_error, "The data directory %.300s cannot be created: %s.", path,
+                              strerrordesc_np(errno));
         return -1;
     }
     int data = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (data < 0) {
         (void)evd_daemon_fail(ret_error, "The data directory %.300s cannot be used: %s.", path, strerrordesc_np(errno));
     } else if (flock(data, LOCK_EX | LOCK_NB) != 0) {
-        (void)evd_daemon_fail(ret_error,
-                              "Another process serves from the data directory %.300s, or restores into it: stop that "
-                              "first.",
-                              path);
+        (void)evd_daemon_fail(ret_error, "Another process is using the data directory %.300s: stop it first.", path);
         (void)close(data);
         data = -1;
     }
@@ -102,7 +100,7 @@ static bool open_keyring(struct evd_daemon *daemon, char *ret_error) {
     daemon->jwks_path = strdup(text_of(daemon, EVD_CONFIG_TOKEN_JWKS));
     daemon->keyring = evd_keyring_new(&rules);
     if (daemon->jwks_path == NULL || daemon->keyring == NULL)
-        return evd_daemon_fail(ret_error, "There is no memory to start.");
+        return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     if (daemon->jwks_path[0] == '\0' || evd_keyring_load(daemon->keyring, daemon->jwks_path, error)) return true;
     return evd_daemon_fail(ret_error, "%s", error);
 }
@@ -119,11 +117,11 @@ static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
                                        .version = EVD_VERSION,
                                        .profile = PROFILE,
                                        .store_format = evd_daemon_store_format(daemon)};
-    if (daemon->operations == NULL) return evd_daemon_fail(ret_error, "There is no memory to start.");
+    if (daemon->operations == NULL) return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     options.commands = evd_command_table(&options.command_count);
     options.figures = daemon->figures = evd_figures_new(options.commands, options.command_count);
     daemon->edge = daemon->figures == NULL ? NULL : evd_edge_new(&options);
-    if (daemon->edge == NULL) return evd_daemon_fail(ret_error, "There is no memory to start.");
+    if (daemon->edge == NULL) return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     evd_daemon_apply(daemon, daemon->config);
     return true;
 }
@@ -131,7 +129,7 @@ static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
 static bool open_spool(struct evd_daemon *daemon, char *ret_error) {
     char *directory = NULL, error[EVD_SPOOL_ERROR_BYTES] = "";
     if (asprintf(&directory, "%s/spool", text_of(daemon, EVD_CONFIG_DATA)) < 0)
-        return evd_daemon_fail(ret_error, "There is no memory to start.");
+        return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     struct evd_spool_options options = {.directory = directory,
                                         .most_bytes = EVD_LIMIT_SPOOL_BYTES,
                                         .free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB};
@@ -159,10 +157,10 @@ static bool open_door(struct evd_daemon *daemon, enum evd_edge_door door, const 
 /* Of one that is handed over nobody knows who can reach it: as for `fd:`, there must be keys. */
 static bool take_socket(struct evd_daemon *daemon, char *ret_error) {
     if (!evd_systemd_socket(daemon->handed))
-        return evd_daemon_fail(ret_error, "More than one socket was handed over, and only the API's is taken.");
+        return evd_daemon_fail(ret_error,
+                               "Socket activation passed more than one socket; only the API socket is supported.");
     return daemon->handed[0] == '\0' || evd_keyring_count(daemon->keyring) > 0 ||
-           evd_daemon_fail(ret_error,
-                           "A socket that is handed over needs token-jwks: nothing is public without authentication.");
+           evd_daemon_fail(ret_error, "Socket activation needs token-jwks for authentication.");
 }
 
 static const char *api_address(const struct evd_daemon *daemon) {
@@ -211,7 +209,7 @@ static void open_runtime(struct evd_daemon *daemon) {
 
 static void log_start(struct evd_daemon *daemon) {
     const struct evd_log_field keyless = EVD_LOG_FIELD_TEXT(
-        "message", EVD_TEXT("token-jwks is not set: every call to the API is answered 401. The control socket works."));
+        "message", EVD_TEXT("token-jwks is not set: every API request gets 401. The control socket works."));
     const struct evd_log_field fields[] = {
         EVD_LOG_FIELD_TEXT("version", evd_text_from(EVD_VERSION)),
         EVD_LOG_FIELD_U64("api_port", evd_http_server_port(daemon->servers[EVD_DOOR_API])),

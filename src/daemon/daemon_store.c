@@ -25,7 +25,7 @@ static void log_index_progress(void *log, const char *index, uint64_t records, b
 static bool open_embedded(struct evd_daemon *daemon, char *ret_error) {
     char error[EVD_EMBEDDED_ERROR_BYTES] = "", *directory = NULL;
     if (asprintf(&directory, "%s/store", evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes) < 0)
-        return evd_daemon_fail(ret_error, "There is no memory to start.");
+        return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     struct evd_embedded_options options = {.directory = directory,
                                            .catalogue = evd_catalogue_stored(),
                                            .clock = daemon->clock,

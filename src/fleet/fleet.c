@@ -62,8 +62,8 @@ static int64_t place(void *self) {
 
 static struct evd_outcome may_write(void *self, int64_t began_in) {
     static const struct evd_text older =
-        EVD_TEXT_INIT("An older version of the service is still at work on the same records. Nothing was changed; your "
-                      "draft is safe. Try again when the update is complete.");
+        EVD_TEXT_INIT("An older version of the service is still running. Nothing was changed; your draft is safe. Try "
+                      "again when the upgrade is complete.");
     const struct evd_fleet *fleet = self;
     bool has_place = began_in != 0 && began_in == atomic_load(&fleet->place);
     if (!has_place || !evd_fleet_has_licence(fleet)) return evd_outcome_of(EVD_STORE_IS_UNAVAILABLE);

@@ -14,36 +14,36 @@
 
 /* What is read when the figures are shown. */
 #define GAUGES(X)                                                                                                      \
-    X(READY, "evidenced_ready", "Is this instance ready for calls?")                                                   \
-    X(QUEUED, "evidenced_queue_calls", "Calls that wait for a worker.")                                                \
-    X(RUNNING, "evidenced_workers_busy", "Workers that run something.")                                                \
-    X(PARKED, "evidenced_parked_calls", "Calls that wait for their turn on a study, without a worker.")                \
-    X(LANES, "evidenced_lanes", "Studies some call works on.")                                                         \
-    X(ATTEMPTS, "evidenced_attempts_in_flight", "Attempts between their snapshot and their end.")                      \
-    X(EXCHANGES, "evidenced_http_in_flight", "Requests that are not answered yet.")                                    \
-    X(CONNECTIONS, "evidenced_http_connections", "Connections of clients.")                                            \
-    X(OPERATIONS, "evidenced_operations_open", "Operations that are not settled.")                                     \
+    X(READY, "evidenced_ready", "1 if this instance is ready.")                                                        \
+    X(QUEUED, "evidenced_queue_calls", "Requests waiting for a worker.")                                               \
+    X(RUNNING, "evidenced_workers_busy", "Busy workers.")                                                              \
+    X(PARKED, "evidenced_parked_calls", "Requests waiting in a study's lane.")                                         \
+    X(LANES, "evidenced_lanes", "Studies with a command in progress.")                                                 \
+    X(ATTEMPTS, "evidenced_attempts_in_flight", "Command attempts in progress.")                                       \
+    X(EXCHANGES, "evidenced_http_in_flight", "Requests in progress.")                                                  \
+    X(CONNECTIONS, "evidenced_http_connections", "Open client connections.")                                           \
+    X(OPERATIONS, "evidenced_operations_open", "Unfinished operations.")                                               \
     X(OPERATIONS_STALLED, "evidenced_operations_stalled", "Open operations that are past their time limit.")           \
     X(OPERATIONS_STUCK, "evidenced_operations_stuck", "Of them, those that only a start or an operator moves again.")  \
     X(INSTANCES, "evidenced_instances", "Instances that write to this one's store, itself included.")                  \
-    X(MAY_WRITE, "evidenced_may_write", "Do the other instances let this one write?")                                  \
+    X(MAY_WRITE, "evidenced_may_write", "1 if this instance may write.")                                               \
     X(CLOCK_SKEW, "evidenced_clock_skew_seconds", "This host's clock minus MongoDB's; 0 on the embedded store.")       \
-    X(STORE_OPEN, "evidenced_store_open", "Does the store take commits?")                                              \
+    X(STORE_OPEN, "evidenced_store_open", "1 if the store accepts commits.")                                           \
     X(STORE_FREE, "evidenced_store_free_bytes", "Bytes free on the store's disk.")                                     \
     X(MEMORY, "process_resident_memory_bytes", "Resident memory.")                                                     \
-    X(START, "process_start_time_seconds", "When the process began, in seconds since 1970.")
+    X(START, "process_start_time_seconds", "Process start time in seconds since the Unix epoch.")
 
 #define COUNTED(X)                                                                                                     \
-    X(COMPLAINTS, "evidenced_http_complaints_total", "Complaints of the HTTP library.")                                \
-    X(COMMITS, "evidenced_store_commits_total", "Commits that took effect.")                                           \
-    X(CONFLICTS, "evidenced_store_conflicts_total", "Commits that lost a race.")                                       \
-    X(UNKNOWN, "evidenced_store_unknown_total", "Commits whose fate was not known in time.")                           \
+    X(COMPLAINTS, "evidenced_http_complaints_total", "Errors reported by the HTTP library.")                           \
+    X(COMMITS, "evidenced_store_commits_total", "Successful commits.")                                                 \
+    X(CONFLICTS, "evidenced_store_conflicts_total", "Commits rejected by a write conflict.")                           \
+    X(UNKNOWN, "evidenced_store_unknown_total", "Commits whose result was unknown at the deadline.")                   \
     X(RECOVERIES, "evidenced_store_recoveries_total", "Times the store was reopened after a failure.")                 \
-    X(MESSAGES, "evidenced_store_messages_total", "Messages to a store in other processes that were answered.")        \
-    X(WAITED, "evidenced_store_waited_seconds_total", "How long they were waited for, in all.")                        \
-    X(STEPS, "evidenced_operation_steps_total", "Steps of operations that took effect.")                               \
-    X(STEP_PAUSES, "evidenced_operation_pauses_total", "Steps of operations that have to be tried again.")             \
-    X(LOG_DROPPED, "evidenced_log_lines_dropped_total", "Log lines nobody could take in time.")
+    X(MESSAGES, "evidenced_store_messages_total", "Completed round trips to a remote store.")                          \
+    X(WAITED, "evidenced_store_waited_seconds_total", "Total time of round trips to a remote store.")                  \
+    X(STEPS, "evidenced_operation_steps_total", "Committed operation steps.")                                          \
+    X(STEP_PAUSES, "evidenced_operation_pauses_total", "Operation steps that had to be retried.")                      \
+    X(LOG_DROPPED, "evidenced_log_lines_dropped_total", "Log lines dropped because the reader was too slow.")
 
 enum source {
 #define SOURCE_ENUM(id, name, help) SOURCE_##id,
@@ -215,18 +215,19 @@ static void declare_requests(struct evd_figures *figures) {
     struct evd_metric_label command = {"command", figures->command_names, figures->count + 1};
     const struct evd_metric_family requests = {
         .name = "evidenced_requests_total",
-        .help = "Calls answered, by command and outcome. Probes and other pages are none.",
+        .help = "Responses by command and outcome, excluding probes and static pages.",
         .labels = {command, {"outcome", figures->outcome_names, EVD_OUTCOME_COUNT}},
         .is_possible = can_meet};
     const struct evd_metric_family durations = {.name = "evidenced_request_duration_seconds",
-                                                .help = "From a request's complete head to its answer.",
+                                                .help = "Time from the end of the request headers to the response.",
                                                 .labels = {command}};
     const struct evd_metric_family retries = {.name = "evidenced_retries_total",
-                                              .help = "Attempts that were run again, charged to the call or free.",
+                                              .help =
+                                                  "Repeated attempts, by whether they count towards the retry limit.",
                                               .labels = {command, {"kind", retry_kinds, RETRY_KINDS}}};
     static const struct evd_metric_family drifts = {
         .name = "evidenced_clock_drift_total",
-        .help = "Commands refused because this host's clock is too far behind what they read."};
+        .help = "Commands refused because this host's clock is too far behind the stored stamps."};
     declaring = figures;
     figures->requests = evd_metrics_counter(figures->metrics, &requests);
     declaring = NULL;

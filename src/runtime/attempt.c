@@ -159,8 +159,9 @@ static struct evd_outcome refuse(struct evd_call *call) {
         acts_as_operator(call) || needs_no_membership(command) || evd_authority_has(call->membership, command->needs);
     if (!allowed) return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Your roles in this project do not allow this."));
     if (call->command->commit != EVD_COMMIT_READ && call->reads->met_unknown_name)
-        return evd_refused(EVD_REASON_WRITER_FLOOR,
-                           EVD_TEXT("A newer version of the service wrote records this one does not fully know."));
+        return evd_refused(
+            EVD_REASON_WRITER_FLOOR,
+            EVD_TEXT("A newer version of the service wrote records that this version does not support."));
     outcome = evd_locking_refuse(call);
     if (outcome.code != EVD_OK) return outcome;
     return command->refuse == NULL ? evd_ok() : command->refuse(call);

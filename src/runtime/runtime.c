@@ -194,8 +194,8 @@ static void retry(struct evd_runtime *runtime, struct evd_call *call) {
 
 /* It is stored, whatever it is told: who asks again is given the receipt, once all is over. */
 void evd_runtime_answer(struct evd_call *call, bool is_over) {
-    static const struct evd_text not_yet = EVD_TEXT_INIT(
-        "This is stored, but not all that began before it has ended. Ask again with the same Idempotency-Key.");
+    static const struct evd_text not_yet = EVD_TEXT_INIT("The change is stored, but earlier requests are still "
+                                                         "running. Retry with the same Idempotency-Key to confirm it.");
     if (!is_over) call->outcome = (struct evd_outcome){.code = EVD_OUTCOME_UNKNOWN, .detail = not_yet};
     answer(call);
 }

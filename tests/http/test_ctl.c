@@ -157,7 +157,7 @@ START_TEST(a_command_repeated_with_its_key_takes_effect_once) {
     assert_id_alone(second);
     ck_assert_str_eq(first, second);
     ck_assert_int_eq(evd_program_run(&ctl, "project create Twice --key " NOBODY), 3);
-    ck_assert(evd_program_said(&ctl, "CommandDigestMismatch") && evd_program_said(&ctl, "Leave --key out"));
+    ck_assert(evd_program_said(&ctl, "CommandDigestMismatch") && evd_program_said(&ctl, "Omit --key"));
     (void)evd_program_run(&ctl, "project create Once");
     assert_id_alone(second);
     ck_assert_str_ne(first, second);
@@ -182,7 +182,8 @@ START_TEST(a_member_is_set_by_the_subject_of_their_tokens_and_works_over_a_serve
     ck_assert_int_eq(evd_program_run(&ctl, "project show"), 0);
     ck_assert(evd_program_said(&ctl, "roles      reviewer, observer\n"));
     ck_assert_int_eq(evd_program_run(&ctl, "stage create Mine"), 3);
-    ck_assert(evd_program_said(&ctl, "Refused (permission)") && evd_program_said(&ctl, "as a member whose role may"));
+    ck_assert(evd_program_said(&ctl, "Refused (permission)") &&
+              evd_program_said(&ctl, "a member who has the required role"));
     ck_assert_int_eq(evd_program_run(&ctl, "project create Mine"), 3);
 
     ctl = (struct evd_program){.name = "evidencectl", .variables = {control}};
@@ -291,12 +292,12 @@ static const struct {
     {"form publish", 2, "takes FILE, or --form"},
     {"form publish @/form.json --form " NOBODY, 2, "takes FILE, or --form"},
     {"form publish --form " NOBODY, 4, "NotFound"},
-    {"form show nonsense", 2, "FORM is a UUID"},
+    {"form show nonsense", 2, "FORM must be a UUID"},
     {"form show " NOBODY, 4, "NotFound"},
     {"import @/form.json", 3, "ValidationFailed"},
     {"import @/missing.csv", 1, "missing.csv: No such file"},
-    {"import @/form.json --format word", 2, "--format is one of: csv tsv ris."},
-    {"import show x", 2, "OPERATION is a UUID"},
+    {"import @/form.json --format word", 2, "--format must be one of: csv tsv ris."},
+    {"import show x", 2, "OPERATION must be a UUID"},
     {"export answers", 2, "needs --form"},
     {"export answers --form " NOBODY " --ndjson --spreadsheet-safe", 2, "no spreadsheet opens"},
     {"export answers --form " NOBODY " --json", 2, "`export answers` does not take --json."},
@@ -311,28 +312,29 @@ static const struct {
     {"history a b", 2, "takes: [SESSION]"},
     {"restore x", 2, "needs --data"},
     {"backup", 2, "takes: DIRECTORY"},
-    {"project show --wait x", 2, "--wait is a whole number from 0 to 86400."},
+    {"project show --wait x", 2, "--wait must be a whole number from 0 to 86400."},
     {"project show --wait", 2, "--wait needs a value: SECONDS."},
     {"project show --json=yes", 2, "--json takes no value."},
     {"project show --jsn", 2, "There is no option --jsn."},
     {"project show -x", 2, "There is no option -x."},
-    {"project show more", 2, "takes no words"},
-    {"project", 2, "There is no such verb, but: project create, project list, project show."},
+    {"project show more", 2, "takes no arguments"},
+    {"project", 2, "There is no such verb. Try: project create, project list, project show."},
     {"project show --project=" NOBODY " --", 4, "NotFound"},
     {"project show --control @/nobody.sock --wait 0", 5, "nobody.sock: No such file or directory."},
     {"project create x --control @/nobody.sock --wait 0", 5, "To repeat it, add: --key "},
     {"project show --control @/form.json --wait 0", 5, "Is evidenced running"},
     {"project show --control @ --server http://127.0.0.1:1", 2, "not both"},
     {"project show --server http://127.0.0.1:1", 2, "needs --token-file"},
-    {"project show --server ftp://127.0.0.1 --token-file @/good", 2, "--server is a URL"},
-    {"project show --server nonsense --token-file @/good", 2, "--server is a URL"},
-    {"project show --server http://a:b@127.0.0.1:1 --token-file @/good", 2, "no name and password"},
+    {"project show --server ftp://127.0.0.1 --token-file @/good", 2, "--server must be a URL"},
+    {"project show --server nonsense --token-file @/good", 2, "--server must be a URL"},
+    {"project show --server http://a:b@127.0.0.1:1 --token-file @/good", 2, "user name or password"},
     {"project show --server http://127.0.0.1:1?x=y --token-file @/good", 2, "without a query"},
-    {"project show --server http://review.example.org --token-file @/good", 2, "use https, or --plain-http"},
+    {"project show --server http://review.example.org --token-file @/good", 2,
+     "use https, or allow it with --plain-http"},
     {"project show --server http://127.0.0.1:1 --token-file @/good --wait 0", 5,
      "There is no connection to http://127"},
     {"project show --server http://127.0.0.1:1 --token-file @/missing --wait 0", 1, "missing: No such file"},
-    {"project show --server http://127.0.0.1:1 --token-file @/form.json --wait 0", 1, "holds no token"},
+    {"project show --server http://127.0.0.1:1 --token-file @/form.json --wait 0", 1, "must contain a single token"},
     {"project show --server %s --token-file @/good", 4, "Get a new token"},
     {"backup @/b --server %s --token-file @/good", 2, "over the control socket only"},
     {"verify --server %s/nowhere/ --token-file @/good", 4, "NotFound"},
@@ -425,7 +427,7 @@ START_TEST(nothing_is_restored_into_a_directory_that_a_daemon_has) {
     (void)snprintf(away, sizeof away, "%s/away", daemon_process.directory);
     ck_assert_int_eq(rename(data, away), 0); /* what an operator does who forgot to stop the service */
     ck_assert_int_eq(evd_program_run(&ctl, "restore %s --data %s", away, path_of("data")), 1);
-    ck_assert(evd_program_said(&ctl, "stop that first"));
+    ck_assert(evd_program_said(&ctl, "stop it first"));
     ck_assert_int_ne(access(data, F_OK), 0);
     ck_assert_int_eq(rename(away, data), 0);
     end();

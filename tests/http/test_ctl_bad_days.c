@@ -129,7 +129,7 @@ END_TEST
 START_TEST(an_outcome_that_stays_unknown_is_told_with_the_key_to_settle_it) {
     SERVE({.status = 409, .headers = AT_ONCE, .body = BUSY("OutcomeUnknown")});
     ck_assert_int_eq(evd_program_run(&ctl, "project create Unknown --wait 0 --key " SESSION), 5);
-    ck_assert(evd_program_said(&ctl, "OutcomeUnknown") && evd_program_said(&ctl, "does nothing twice"));
+    ck_assert(evd_program_said(&ctl, "OutcomeUnknown") && evd_program_said(&ctl, "takes effect only once"));
     ck_assert(evd_program_said(&ctl, "To repeat it, add: --key " SESSION "\n"));
     stub_close(&stub);
     ck_assert_str_eq(stub_header(&stub, 0, "Idempotency-Key"), SESSION);
@@ -140,7 +140,7 @@ END_TEST
 START_TEST(a_pause_longer_than_the_wait_is_not_begun) {
     SERVE({.status = 429, .headers = "Retry-After: 3600\r\n", .body = BUSY("Busy")});
     ck_assert_int_eq(evd_program_run(&ctl, "project create Later"), 5);
-    ck_assert(evd_program_said(&ctl, "to be left alone for 3600 s") && evd_program_said(&ctl, "--key "));
+    ck_assert(evd_program_said(&ctl, "a retry after 3600 s") && evd_program_said(&ctl, "--key "));
     ck_assert(evd_program_said(&ctl, "urn:evidenced:request:7"));
     stub_close(&stub);
     stub_done(&stub);
@@ -228,7 +228,7 @@ START_TEST(a_list_that_goes_round_in_circles_is_left) {
           {.status = 200, .body = "{\"items\":[],\"next\":\"c1\"}"}, {.status = 200, .body = "{\"next\":null}"});
     ck_assert_int_eq(evd_program_run(&ctl, "form list"), 1);
     ck_assert_int_eq(evd_program_run(&ctl, "form list"), 1);
-    ck_assert(evd_program_said(&ctl, "no page of a list"));
+    ck_assert(evd_program_said(&ctl, "not a list page"));
     stub_close(&stub);
     stub_done(&stub);
 }
@@ -316,7 +316,7 @@ START_TEST(an_import_refused_at_the_door_lists_every_error) {
     ck_assert_str_eq(ctl.err, "evidencectl: ValidationFailed: The header is ambiguous.\n"
                               "  Comma or semicolon? (ambiguousDelimiter): comma, semicolon\n"
                               "  row 7, column doi: No DOI. (malformedIdentifier)\n"
-                              "  and 2 more; --json shows all that were told\n");
+                              "  and 2 more; --json shows the full response\n");
     stub_close(&stub);
     stub_done(&stub);
 }
@@ -436,7 +436,7 @@ START_TEST(an_export_cut_short_fails_and_leaves_no_file) {
           {.status = 404, .body = "{\"outcome\":\"NotFound\",\"detail\":\"Not here.\",\"retryable\":false}"},
           {.status = 200, .type = "text/csv", .manner = STUB_SHORT, .body = "a,b\r\n"});
     ck_assert_int_eq(evd_program_run(&ctl, "export answers --form " FORM " -o new.csv"), 1);
-    ck_assert(evd_program_said(&ctl, "The answer was cut short"));
+    ck_assert(evd_program_said(&ctl, "The response was cut short"));
     assert_directory_holds("", "");
     write_file("kept.csv", "kept");
     ck_assert_int_eq(evd_program_run(&ctl, "export answers --form " FORM " -o kept.csv"), 1);
@@ -478,9 +478,9 @@ static const struct {
     {FINDING FINDING SUMMARY("2"), "", STUB_CHUNKED, 6, "nothing was changed"},
     {FINDING SUMMARY("1"), "--json", STUB_CHUNKED, 6, FINDING SUMMARY("1")},
     {FINDING SUMMARY("0"), "", STUB_CHUNKED, 6, "Keep the data directory"},
-    {FINDING, "", STUB_CHUNKED, 1, "broke off"},
-    {"", "", STUB_CHUNKED, 1, "broke off"},
-    {"nonsense\n" SUMMARY("0"), "", STUB_CHUNKED, 1, "broke off"},
+    {FINDING, "", STUB_CHUNKED, 1, "ended without its summary"},
+    {"", "", STUB_CHUNKED, 1, "ended without its summary"},
+    {"nonsense\n" SUMMARY("0"), "", STUB_CHUNKED, 1, "ended without its summary"},
     {SUMMARY("0"), "", STUB_CHUNKED_SHORT, 1, "cut short"},
 };
 
@@ -516,7 +516,7 @@ START_TEST(a_backup_names_the_whole_path_and_is_not_repeated_when_its_answer_is_
     ck_assert_int_eq(evd_program_run(&ctl, "backup new"), 0);
     ck_assert_str_eq(ctl.out, "directory  /b\nbytes      7\n");
     ck_assert_int_eq(evd_program_run(&ctl, "backup /b"), 5);
-    ck_assert(evd_program_said(&ctl, "It may have been done or not: look before you repeat it."));
+    ck_assert(evd_program_said(&ctl, "The request may have taken effect: check before you repeat it."));
     ck_assert(!evd_program_said(&ctl, "--key")); /* there is none that would keep it from being made twice */
     stub_close(&stub);
     (void)snprintf(expected, sizeof expected, "{\"directory\":\"%.400s/new\"}", here);

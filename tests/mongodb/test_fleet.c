@@ -173,7 +173,7 @@ START_TEST(an_operator_has_missing_indexes_built_and_is_told_of_each_collection)
     ck_assert_msg(evd_program_said(&ctl, "study: building studies") && evd_program_said(&ctl, "study: built in "), "%s",
                   ctl.out);
     ck_assert_int_eq(evd_program_run(&ctl, "indexes build"), 0);
-    ck_assert_str_eq(ctl.out, "Every index is there.\n");
+    ck_assert_str_eq(ctl.out, "All indexes are built.\n");
     ctl.variables[0] = "EVIDENCED_STORE=embedded";
     ck_assert_int_eq(evd_program_run(&ctl, "indexes build"), 0);
     ck_assert(evd_program_said(&ctl, "nothing to build"));

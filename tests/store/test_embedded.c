@@ -150,9 +150,9 @@ END_TEST
 
 START_TEST(a_directory_that_cannot_be_had_is_refused) {
     prepare();
-    refused_with("/proc/evidenced", "cannot be made");
+    refused_with("/proc/evidenced", "cannot be created");
     (void)snprintf(directory, sizeof directory, "%s/no/such", evd_test_directory());
-    refused_with(directory, "cannot be made");
+    refused_with(directory, "cannot be created");
     (void)snprintf(directory, sizeof directory, "%s/file", evd_test_directory());
     ck_assert_int_ge(open(directory, O_CREAT | O_WRONLY | O_CLOEXEC, 0600), 0);
     refused_with(directory, "cannot be read");

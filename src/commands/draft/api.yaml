@@ -1,129 +1,129 @@
 operations:
   GetDraft:
     tag: Drafts
-    summary: Read one's own draft
+    summary: Read your draft
     description: |
-      What is typed and not saved yet, and which tab writes it. Its `ETag` is the content's, and what `If-Match` of an
-      autosave names: a lease or a copy never moves it, so a 304 says nothing of who holds the draft by now. 404 before
-      the first autosave; `content` is null while nothing is typed.
+      Returns the unsaved changes and the tab that holds the lease. Use the `ETag` in an autosave's `If-Match`. It covers
+      only the content, so the holder may have changed despite a 304. Returns 404 before the first autosave; `content` is
+      null for an empty draft.
     response: {sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, etag: 7, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, formVersion: 1, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 1, leaseExpiresAt: "2026-03-01T10:01:30.000Z", lastActivityAt: "2026-03-01T10:00:00.000Z", content: {answers: [{question: blinding, value: double, baseRevision: null}], withdrawn: []}}
   PutDraft:
     tag: Drafts
     summary: Autosave, whole
     description: |
-      The content as it is now: all that changed since `baseVersion`, one entry a place. The first one carries
-      `If-None-Match: *` and makes the session; later ones `If-Match` with the etag of the answer before. No
-      `Idempotency-Key`: `holder` (an id the tab makes up and keeps) and `writeSeq` (1, 2, 3, …) say which write it is.
+      Replaces the draft with all changes since `baseVersion`, one entry per answer path. The first write sends
+      `If-None-Match: *` and creates the session; later ones send the last etag in `If-Match`. There is no
+      `Idempotency-Key`: `holder` (the tab's id) and `writeSeq` (1, 2, 3, …) identify the write.
 
-      An answer did not arrive? Send **the same write again**: it succeeds without a second effect and tells the current
-      etag. What comes too late is refused and kept beside the draft as a copy, checked in this order: another tab holds
-      the draft (`DraftLeaseHeld`); the session has a newer version (`StaleAutosave`); the sequence was used for
-      something else (`StaleBase`, `draftSequence`); the content has changed since (`PreconditionFailed`).
+      If the response is lost, send **the same write again**. It takes effect once and returns the current etag. A
+      conflicting write is refused and stored as a conflict copy. The checks, in order: another tab holds the lease
+      (`DraftLeaseHeld`); the session has a newer version (`StaleAutosave`); the sequence number was used for other content
+      (`StaleBase`, `draftSequence`); the content has changed (`PreconditionFailed`).
 
-      The content is not judged: half a number is worth keeping. It may be as large as one Save can carry.
+      Values are not validated, so partial input is preserved. The size limit is that of one Save.
     request: {stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, formVersion: 1, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, content: {answers: [{question: blinding, value: double, baseRevision: null}], withdrawn: []}}
     response: {sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488009", etag: 7, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 1, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   PatchDraft:
     tag: Drafts
-    summary: Autosave, what changed
+    summary: Autosave incremental changes
     description: |
-      Laid over the stored content: `answers` and `withdrawn` replace what is there of their places, `reverted` takes
-      places out, so that the saved answer stands again. `writeSeq` must be the stored one plus one; otherwise the answer
-      is `StaleBase`, `draftSequence`: send the whole content with PUT.
+      Merges into the draft: `answers` and `withdrawn` replace the entries at their paths, and `reverted` removes entries so
+      that the saved answers apply. `writeSeq` must be the stored value plus one. Otherwise the response is `StaleBase`,
+      `draftSequence`; send the full content with PUT.
     request: {baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, content: {answers: [{question: blinding, value: double, baseRevision: null}], withdrawn: []}, reverted: []}
     response: {sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488009", etag: 7, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 1, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   DiscardDraft:
     tag: Drafts
     summary: Discard the draft
     description: |
-      Empties it, because the person said so. It is noted in the study's history who did it and how much there was.
+      Empties the draft at the user's request. The study's history records the actor and the number of entries.
     request: {holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, etag: 7}
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   RenewDraftLease:
     tag: Drafts
-    summary: Go on holding the draft
+    summary: Renew the draft lease
     description: |
-      A heartbeat, about every 30 s while the form is open: the lease lasts 90 s. Another tab's lapsed lease is taken with
-      the current `etag`; without it, take over. Never moves the etag.
+      Send about every 30 s while the form is open; the lease lasts 90 s. Acquiring another tab's expired lease needs the
+      current `etag`, or a takeover. The etag does not change.
     request: {holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, etag: 7}
     response: {sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488009", etag: 7, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 1, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   TakeOverDraft:
     tag: Drafts
     summary: Take the draft over
     description: |
-      Because the person said so in this tab. `leaseGeneration` is the one they saw: if somebody else took it over
-      meanwhile the answer is `StaleBase`, `draftLease`. The other tab's next autosave is `DraftLeaseHeld`, its text is
-      kept as a copy, and it turns read-only. A new holder counts its writes from 1.
+      Moves the lease to this tab at the user's request. If `leaseGeneration` is outdated, the response is `StaleBase`,
+      `draftLease`. The other tab's next autosave gets `DraftLeaseHeld` and is stored as a conflict copy. The new holder
+      starts at `writeSeq` 1.
     request: {holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, leaseGeneration: 1}
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   ListDraftCopies:
     tag: Drafts
-    summary: List the copies that are kept
+    summary: List conflict copies
     description: |
-      What could not become the draft: at most eight, and what a Save left out. They are kept until the person adopts or
-      discards them. In the order of their ids.
+      Up to eight refused writes, plus draft content that a Save omitted, ordered by id. They remain until the user adopts
+      or discards them.
     response: {items: [{id: 0f1e2d3c-4b5a-8697-8879-6a5b4c3d2e1f, state: kept, reason: leaseHeld, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, formVersion: 1, holder: 7c9f7d2b-0e40-4d38-9f52-1b7e308cad24, places: 1, keptAt: "2026-03-01T10:00:12.000Z"}], next: null}
   GetDraftCopy:
     tag: Drafts
     summary: Read a copy
-    description: With what is in it. A copy that was adopted or discarded has no content any more.
+    description: Includes the content, unless the copy was adopted or discarded.
     response: {id: 0f1e2d3c-4b5a-8697-8879-6a5b4c3d2e1f, state: kept, reason: leaseHeld, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, formVersion: 1, holder: 7c9f7d2b-0e40-4d38-9f52-1b7e308cad24, places: 1, keptAt: "2026-03-01T10:00:12.000Z", content: {answers: [{question: blinding, value: double, baseRevision: null}], withdrawn: []}}
   AdoptDraftCopy:
     tag: Drafts
     summary: Adopt a copy into the draft
     description: |
-      What the copy says is laid over the draft, which goes on under this tab. Where the draft says something else, the
-      draft as it was is kept as a copy in its turn: `copyId`.
+      Merges the copy into the draft, with this tab as holder. If that replaces different values, the previous draft becomes
+      a new copy (`copyId`).
     request: {holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, etag: 7}
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   DiscardDraftCopy:
     tag: Drafts
     summary: Discard a copy
-    description: Because the person said so. It is noted in the study's history.
+    description: Discards the copy and records that in the study's history.
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   GetDraftLease:
     tag: Drafts
     summary: See who holds a draft
-    description: Of anybody's session, for an administrator. Never what is in it.
+    description: Shows an administrator the lease of any session's draft, without the content.
     response: {sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, authorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, studyId: 1f0e3dad-9990-8345-b743-9f6a0c1e2d3b, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, places: 12, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, leaseGeneration: 1, leaseExpiresAt: "2026-03-01T10:01:30.000Z", lastActivityAt: "2026-03-01T10:00:00.000Z"}
   ReleaseDraft:
     tag: Drafts
     summary: Release a draft
     description: |
-      For an administrator: nobody holds it any more, so that its author can go on in another tab. What is typed stays.
-      Noted in the study's history.
+      Clears the lease so that the author can continue in another tab. The content is unchanged. Recorded in the study's
+      history.
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
 
 types:
   autosave_receipt:
-    description: The draft as it is stored now, and what the next write has to say.
+    description: The draft's state, needed for the next write.
   draft_content:
-    description: What changed against a version, one entry a place.
-    members: {answers: Changed answers., withdrawn: Answers taken back.}
+    description: Changes to a version, one entry per answer path.
+    members: {answers: Changed answers., withdrawn: Withdrawn answers.}
   draft_copy_page:
     description: A page of copies.
   draft_copy_view:
-    description: Something typed that could not become the draft.
-    members: {state: Whether it still waits., holder: The tab that sent it., places: Places it says something of.}
+    description: "A conflict copy: content that could not be applied to the draft."
+    members: {state: Whether the copy has been resolved., holder: The tab that sent it., places: The number of entries.}
   draft_lease_request:
-    description: Which tab goes on.
-    members: {etag: Of the content this tab knows. Null when it holds the draft anyway.}
+    description: The tab that renews the lease.
+    members: {etag: The last etag this tab saw. May be null for the current holder.}
   draft_lease_view:
-    description: That a draft is there, and who holds it.
-    members: {places: Places it says something of.}
+    description: A draft's lease.
+    members: {places: The number of entries.}
   draft_receipt:
     description: The draft after the command.
   draft_view:
-    description: What is typed and not saved yet.
+    description: A session's unsaved changes.
   held_draft_request:
-    description: Which tab asks, and the content it looked at.
-    members: {etag: Of the content the person looked at.}
+    description: The requesting tab and the etag it saw.
+    members: {etag: The etag of the content the user saw.}
   patch_draft_request:
-    description: One autosave of what changed.
+    description: An incremental autosave.
     members: {writeSeq: The stored one plus one.}
   put_draft_request:
-    description: One autosave, whole.
+    description: A full autosave.
     members: {writeSeq: "This tab's count of its writes, from 1.", formVersion: The published version it was typed under.}
   take_over_draft_request:
-    description: Which tab takes over, and what it saw.
-    members: {leaseGeneration: As the person saw it.}
+    description: The new holder and the lease generation it saw.
+    members: {leaseGeneration: The lease generation the user saw.}

@@ -3,7 +3,7 @@ operations:
     tag: Forms
     summary: Create a form
     description: |
-      With its questions; all faults of the definition come at once, as `ValidationFailed`.
+      Creates a form with its questions. All definition errors are returned together as `ValidationFailed`.
     request:
       name: Outcome data
       capacity: {target: 2}
@@ -14,12 +14,12 @@ operations:
   ListForms:
     tag: Forms
     summary: List the forms
-    description: By name, without their draft definitions.
+    description: Ordered by name, without draft definitions.
     response: {items: [{id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, name: Outcome data, version: 3, publishedVersion: 1, publishedVersionId: 6f1e0d2c-3b4a-8958-9766-554433221100, capacity: {target: 2}, stages: [4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a]}], next: null}
   GetForm:
     tag: Forms
     summary: Read a form
-    description: With its draft definition. Its `version` is the `baseVersion` of a publication.
+    description: Includes the draft definition. Use `version` as the `baseVersion` of a publication.
     response:
       id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
       name: Outcome data
@@ -58,12 +58,12 @@ operations:
   GetFormVersion:
     tag: Forms
     summary: Read a published version
-    description: It never changes, so a client may keep it for ever.
+    description: The version is immutable and can be cached indefinitely.
     response: {id: 6f1e0d2c-3b4a-8958-9766-554433221100, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, formVersion: 1, stamp: "117203451199488003", publishedAt: "2026-03-01T10:00:00.000Z", questions: [{id: randomised, label: Was the study randomised?, kind: boolean, required: true}]}
 
 types:
   capacity:
-    description: How many may work on one study with a form.
+    description: Reviewers per study for a form.
   create_form_request:
     description: A form and its draft definition.
   form_page:
@@ -77,16 +77,16 @@ types:
     description: The published version.
     members: {formVersion: "The number of the version, counted from 1.", version: The form's version after this., operationId: The operation that updates the studies. Left out for the first version.}
   publish_form_request:
-    description: What the publisher looked at.
+    description: A publication request.
     members: {baseVersion: "The form's `version` the publisher looked at."}
   question:
     description: |
       One question. Its kind decides what an answer is: text, choice and date are strings, integer a number, decimal a
       string of digits, boolean true or false, multichoice a list of option ids, or true for each chosen option when it is
       split; unit an instance's name, reference a list of instances' ids, series a list of points.
-    members: {target: "Of a reference: the unit question it points into.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
+    members: {target: "For a reference, the target unit question.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
   question_option:
-    description: What can be chosen.
+    description: The selectable options.
   question_parent:
     description: When a question is asked.
   edit_form_request:

@@ -13,25 +13,23 @@ operations:
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", sessionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, versionSeq: 2, state: savedIncomplete, formVersion: 1, studyVersion: 3, draftEtag: 2, answerCount: 2, answers: [{question: arm, path: [{question: arm, element: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}], revision: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f}]}
   Save:
     tag: Sessions
-    summary: Save one's answers
+    summary: Save answers
     description: |
-      Makes one new version of the caller's session: the answers of `baseVersion` with the changes laid over. Send only
-      what changed. The first Save has `baseVersion: null`; every later one the `versionId` of the receipt before.
+      Creates a version of the caller's session by applying changes to `baseVersion`. Send only changed answers.
+      `baseVersion` is null for the first Save, and then the `versionId` of the previous receipt.
 
-      Save is tolerant: missing and out-of-range answers are kept, only what cannot be an answer at all is refused. It
-      makes a completed session incomplete again; the completed version stays in the history.
+      Save allows missing and out-of-range answers, and refuses malformed ones. It makes a completed session incomplete; the
+      completed version stays in the history. Withdrawing an instance or split option also withdraws its child answers.
 
-      Withdrawing the place of an instance, or of an option of a split question, withdraws all answers below it.
-
-      | refusal | what happened | do |
+      | Refusal | Cause | Action |
       |---|---|---|
       | `StaleBase`, base `session` | another tab saved | read the session, show both, save from the new base |
-      | `StaleBase`, base `answers` | another form of the same author changed a shared answer | show both values, save again with the current `baseRevision`; an equal value is never a conflict |
-      | `StaleBase`, base `draft` | the stored draft is not the one declared | read the session, compare |
-      | `EnoughReviewers`, `AtCapacity` | first Save only: others were faster | keep the draft, offer another study |
-      | `Locked`, `Fenced`, `RetryableConflict` | something is under way | wait, same key again |
+      | `StaleBase`, base `answers` | the author changed a shared answer in another form | show both values, save with the current `baseRevision`; equal values never conflict |
+      | `StaleBase`, base `draft` | the stored draft differs from the declared one | read the session and compare |
+      | `EnoughReviewers`, `AtCapacity` | no reviewer slot is free | keep the draft, offer another study |
+      | `Locked`, `Fenced`, `RetryableConflict` | other work is in progress | wait, retry with the same key |
       | `StageCompleted` | the stage is closed | keep the draft; it needs a change request |
-      | `ValidationFailed` | see `errors`, one for each place | mark the places |
+      | `ValidationFailed` | see `errors` | mark the fields |
     request:
       stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
       formVersion: 1
@@ -52,11 +50,11 @@ operations:
       answers: [{question: randomised, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a}]
   Complete:
     tag: Sessions
-    summary: Complete one's session
+    summary: Complete your session
     description: |
-      A Save that is also checked as a whole: required answers, ranges, options, questions that hang under others, each
-      instance and each chosen option for itself. **All** errors come at once, each with the question, its place, the
-      rule, what was expected and what was found. The refusals are those of Save.
+      Saves and validates the whole session: required answers, ranges, options and conditions, for each instance and
+      selected option. All errors are returned together, each with its question, path, rule, and expected and actual values.
+      Refusals are the same as for Save.
     request:
       stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
       formVersion: 1
@@ -77,23 +75,23 @@ operations:
       answers: [{question: blinding, revision: e5f60718-293a-8b4c-95e6-f708192a3b4c}]
   Fix:
     tag: Sessions
-    summary: Take over answers another form changed
+    summary: Accept answers changed in another form
     description: |
-      A question that stands in two forms is one question: whichever form its author changes it in, the answer is theirs.
-      The other form's session keeps what it was saved with, and shows it as `outdated` with its `current` value.
+      Forms that contain the same question share the author's answer. After a change in one form, the other form's session
+      keeps its saved value and marks it `outdated`, with the `current` value.
 
-      Fix makes one new version in which the answers named here, and no others, are the current ones. `revision` is the
-      `current.revision` the person saw: when the answer has moved on since, the refusal is `StaleBase` with base
-      `answers` and both values. The session is incomplete afterwards; a completed version stays in the history.
+      Fix creates a version that updates only the listed answers. `revision` is the `current.revision` the user saw. If the
+      answer has changed again, the response is `StaleBase` with base `answers` and both values. The session becomes
+      incomplete; a completed version stays in the history.
 
-      | `errors[].code` | what it means |
+      | `errors[].code` | Meaning |
       |---|---|
-      | `notOutdated` | the session holds the current answer already |
-      | `notAnswered` | the session holds no answer at this place |
-      | `takenBack` | the other form took the answer back: withdraw it here too, or save it again |
-      | others | the current answer is not one this session's form takes: change it instead |
+      | `notOutdated` | the session already has the current answer |
+      | `notAnswered` | the session has no answer at this path |
+      | `takenBack` | the answer was withdrawn in the other form: withdraw it here too, or save it again |
+      | others | the current answer is invalid in this form: change it instead |
 
-      The other refusals are those of Save.
+      Other refusals are the same as for Save.
     request:
       stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
       baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
@@ -113,12 +111,12 @@ operations:
       answers: [{question: randomised, revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e}]
   Upgrade:
     tag: Sessions
-    summary: Go to the form's published version
+    summary: Upgrade to the latest form version
     description: |
-      Makes one new version with the same answers on the published version of the form. `formVersion` is the version the
-      person was shown as the newest: when it is neither that of the session nor the published one the refusal is
-      `StaleBase` with base `formVersion`; when the session is on it already, `alreadyUpgraded`. The session is incomplete
-      afterwards: what the new version asks besides is seen when it is completed. The other refusals are those of Save.
+      Creates a session version with the same answers on the latest published form version, given as `formVersion`. If the
+      session already uses that version, the error is `alreadyUpgraded`; any other version gets `StaleBase` with base
+      `formVersion`. The session becomes incomplete, and Complete checks the new requirements. Other refusals are the same
+      as for Save.
     request:
       stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
       baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
@@ -140,8 +138,8 @@ operations:
     tag: Sessions
     summary: Withdraw from a study's form
     description: |
-      Frees the caller's place for somebody else. Nothing is deleted: the answers stay in the history, and a later Save
-      goes on from them if a place is free.
+      Frees the caller's reviewer slot. The answers stay in the history, and a later Save continues from them if a slot is
+      free.
     request: {stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, baseVersion: d4e5f607-1829-8a3b-84d5-e6f708192a3b, draft: null}
     response:
       commandId: 60718293-a4b5-46c7-98e9-f00112233445
@@ -157,11 +155,11 @@ operations:
       answers: []
   ReleasePlace:
     tag: Sessions
-    summary: Free a reviewer's place
+    summary: Free a reviewer's slot
     description: |
-      For an administrator, when a reviewer has left a study unfinished and others are told `AtCapacity`: the reviewer's
-      session is withdrawn, as if they had done it. Nothing is deleted, what they were typing is kept, and the history says who
-      did it. A completed review leaves the exports with its place, and only its author can bring it back.
+      Withdraws another reviewer's session, for example when abandoned work causes `AtCapacity`. Answers and the draft are
+      preserved, and the history records the administrator. A completed review drops out of exports, and only its author can
+      restore it.
     request: {baseVersion: d4e5f607-1829-8a3b-84d5-e6f708192a3b}
     response:
       commandId: 60718293-a4b5-46c7-98e9-f00112233447
@@ -177,21 +175,20 @@ operations:
       answers: []
   RecordExposures:
     tag: Sessions
-    summary: Tell late what the reviewer was shown
+    summary: Report exposures after saving
     description: |
-      Revisions of others that the reviewer was shown before `version` of their session was saved, and that its request did
-      not name: another tab showed them, or their event came late. Each is recorded once for the version, however often it
-      is told. Only for versions of one's own session, and revisions of this study. It changes no answer and no version, so
-      it is taken whatever the state of the study and its stages; from then on the version is `informed`.
+      Records other reviewers' revisions that the caller saw before saving `version` but did not list then. Each is recorded
+      once per version. The version must be the caller's, and the revisions must belong to this study. No answer changes, so
+      the request is accepted in any study or stage state. The version becomes `informed`.
     request: {version: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, revisions: [3a4b5c6d-7e8f-8091-8a1b-2c3d4e5f6071]}
     response: {commandId: a4b5c6d7-e8f9-4a0b-8122-334455667788, stamp: "117203451199488013", versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, recorded: 1}
   GetSession:
     tag: Sessions
-    summary: Read one's own session
+    summary: Read your session
     description: |
-      As it stands, with all answers. An answer that another form of the same author changed since is `outdated` and has
-      what it is now beside it, in `current`; Fix takes that over. Without `current` it was taken back there: withdraw it here
-      too, or save it again. 404 when the caller has not worked on this study's form.
+      Returns all answers. One that the author has since changed in another form is `outdated`, with the new value in
+      `current`; Fix accepts that value. If `current` is absent the answer was withdrawn: withdraw it here too, or save it
+      again. Returns 404 if the caller has no session.
     response: &session
       sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
       studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
@@ -207,13 +204,13 @@ operations:
       answers: [{question: randomised, value: true, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a, outdated: true, current: {revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e, value: false, notes: "Methods, p. 4"}}]
   ListSessionVersions:
     tag: Sessions
-    summary: List the versions of one's session
+    summary: List your session's versions
     description: Oldest first. 404 when the caller has not worked on this study's form.
     response: &versions {items: [{versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, versionSeq: 1, kind: Save, state: savedIncomplete, formVersion: 1, commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223, stamp: "117203451199488006", savedAt: "2026-03-01T11:00:00.000Z", answerCount: 1, changedCount: 1, exposureClass: independent}], next: null}
   GetSessionVersion:
     tag: Sessions
-    summary: Read one version of one's session
-    description: Whole, with all its answers. It never changes; its exposure class may, and is in the list of versions.
+    summary: Read a version of your session
+    description: Returns the immutable version with all answers. Its exposure class can change, and is in the version list.
     response: &version
       versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
       baseVersionId: null
@@ -226,10 +223,10 @@ operations:
       answers: [{question: randomised, value: true, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a}]
   GetSessionChanges:
     tag: Sessions
-    summary: Read what one version of one's session changed
+    summary: Read the changes in a version of your session
     description: |
-      Against the version it was made from, place by place: what was there before, what is there after. An answer that was
-      taken back has no `after`, a first one no `before`. It never changes.
+      Compares each answer with the base version. A withdrawn answer has no `after`, and a new one has no `before`. The
+      result is immutable.
     response: &changes
       versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
       baseVersionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
@@ -240,30 +237,29 @@ operations:
     tag: Sessions
     summary: Read any session
     description: |
-      One's own, or another reviewer's for who may see others (`admin`, `reconciler`); the ids are in the study's history.
-      404 for everybody else, as for a session that is not there.
+      Available to the author, `admin` and `reconciler`; others get 404. Session ids are in the study's history.
     response: *session
   ListSessionVersionsById:
     tag: Sessions
     summary: List the versions of any session
-    description: Oldest first; for whom as in reading the session.
+    description: Oldest first. Requires access to the session.
     response: *versions
   GetSessionVersionById:
     tag: Sessions
     summary: Read one version of any session
-    description: Whole, with all its answers; for whom as in reading the session. It never changes.
+    description: Returns the immutable version with all answers. Requires access to the session.
     response: *version
   GetSessionChangesById:
     tag: Sessions
     summary: Read what one version of any session changed
-    description: Place by place; for whom as in reading the session. It never changes.
+    description: Compares each answer with the base version. The result is immutable. Requires access to the session.
     response: *changes
   GetStudyHistory:
     tag: Studies
-    summary: Read who did what on a study
+    summary: Read a study's history
     description: |
-      Newest first: every version of a session, and what was done to drafts besides typing. A reviewer sees what was done to
-      their own sessions, an administrator or reconciler to all. What a version changed is in its `changes`.
+      Session versions and draft events, newest first. Reviewers see their own sessions; administrators and reconcilers see
+      all. A version's `changes` resource has the details.
     response:
       items:
         - {stamp: "117203451199488007", at: "2026-03-01T11:20:00.000Z", actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, commandId: 5f607182-93a4-45b6-87d8-e9f001122334, answerCount: 2, kind: Complete, versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b, versionSeq: 2, formVersion: 1, state: completed, changedCount: 1}
@@ -279,20 +275,20 @@ types:
   answer_change:
     description: One changed answer.
   answer_change_view:
-    description: What a version did to one place.
+    description: The change to one answer.
   answer_place:
-    description: Where an answer stands.
+    description: An answer's question and path.
   answer_point:
     description: One point of a series. Decimals in strings; a series has one point for each time.
     members:
       time: When, in the question's own unit of time.
-      average: What was measured.
-      error: Of the average, not negative. Left out when it is not known.
+      average: The measured average.
+      error: The non-negative error of the average. Omitted if unknown.
   answer_receipt:
-    description: The revision one changed answer is at now.
+    description: The new revision of a changed answer.
     members: {revision: The `baseRevision` of its next change.}
   answer_revision_view:
-    description: What an answer is, or was.
+    description: An answer's value at one revision.
     members: {revision: Which revision of the answer this is.}
   answer_view:
     description: One answer.
@@ -301,31 +297,31 @@ types:
   draft_base:
     description: The draft a change was typed in, as the client last saw it.
   exposures_receipt:
-    description: What was recorded.
+    description: The recorded exposures.
     members: {versionId: The version it was recorded for.}
   fix_request:
     description: Which outdated answers become the current ones.
     members:
-      answers: The outdated answers to take over. One place at most once.
-      draft: The draft that was typed beside it. Null as long as nothing was autosaved.
+      answers: The outdated answers to update, each at most once.
+      draft: The session's draft. Null if nothing was autosaved.
   fixed_answer:
     description: One outdated answer.
-    members: {revision: "The `current.revision` the person saw, which the answer is to move to."}
+    members: {revision: The `current.revision` that the user saw and accepts.}
   history_page:
     description: One page of a study's history.
   history_row:
-    description: One thing somebody did on the study.
+    description: One history entry.
     members:
-      answerCount: Answers of the version, or places in the draft.
-      changedCount: Places the version changed. Left out when there are none, or when it was done to a draft.
-      formVersion: The version of the form the session is on then. Left out when it was done to a draft.
-      kind: Which command made the version. Left out when something was done to a draft.
+      answerCount: The number of answers in the version or draft.
+      changedCount: The number of changed answers. Omitted if zero, and for draft events.
+      formVersion: The session's form version. Omitted for draft events.
+      kind: The command that created the version. Omitted for draft events.
       reviewerId: Whose session it is.
-      state: Where the session stands then. Left out when it was done to a draft.
-      versionId: Which version, to read it or its changes. Left out when it was done to a draft.
-      versionSeq: Which version of the session, counted from 1. Left out when it was done to a draft.
+      state: The resulting session state. Omitted for draft events.
+      versionId: The version's id. Omitted for draft events.
+      versionSeq: The version number, from 1. Omitted for draft events.
   path_step:
-    description: One step of an answer's place.
+    description: One step of an answer path.
     members: {question: "The unit or split question."}
   record_exposures_request:
     description: What the reviewer was shown before a version was saved.
@@ -333,7 +329,7 @@ types:
   save_request:
     description: What changed since `baseVersion`.
     members:
-      answers: Only what changed. One place at most once.
+      answers: The changed answers, each at most once.
       baseVersion: "The `versionId` the changes were made from; null for the first version."
       draft: The draft this was typed in. Null as long as nothing was autosaved.
       formVersion: The published version the reviewer filled in.
@@ -350,12 +346,12 @@ types:
     description: One page of versions.
   session_version_row:
     description: One version, without its answers.
-    members: {kind: Which command made it., state: Where the session stands after it.}
+    members: {kind: Which command made it., state: The resulting session state.}
   session_version_view:
-    description: One version, whole.
+    description: One version with all its answers.
     members: {kind: Which command made it.}
   session_view:
-    description: A session as it stands.
+    description: A session's current state.
     members:
       exposureClass: "What the reviewer knew of others' answers at the newest version; null before the first."
       draftEtag: The draft's etag; null when there is no draft.
@@ -364,11 +360,11 @@ types:
       versionId: "The newest version: the `baseVersion` of the next Save. Null before the first."
       versionSeq: Versions so far.
   upgrade_request:
-    description: Which published version the session goes to.
+    description: The form version to upgrade to.
     members:
-      draft: The draft that was typed beside it. Null as long as nothing was autosaved.
+      draft: The session's draft. Null if nothing was autosaved.
       formVersion: The published version, as the person was shown it.
   release_place_request:
-    description: Whose place is to be free again.
+    description: The reviewer slot to free.
   withdraw_request:
     description: Which version is withdrawn.

@@ -3,19 +3,19 @@ operations:
     tag: Stages
     summary: Create a stage
     description: |
-      With its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
+      Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
       a `reevaluation` operation.
     request: {name: Extraction, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 1}
   ListStages:
     tag: Stages
     summary: List the stages
-    description: By name, with the settings in force.
+    description: Ordered by name, with current settings.
     response: {items: [{id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, name: Extraction, version: 1, status: Active, settingsVersion: 1, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, sessionTimeoutMinutes: 120, suspendedGraceMinutes: 120}], next: null}
   GetStage:
     tag: Stages
     summary: Read a stage
-    description: With the settings in force.
+    description: Includes the current settings.
     response: {id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, name: Extraction, version: 1, status: Active, settingsVersion: 1, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, sessionTimeoutMinutes: 120, suspendedGraceMinutes: 120}
   PublishStageSettings:
     tag: Stages
@@ -54,7 +54,7 @@ types:
   stage_page:
     description: One page of stages.
   stage_view:
-    description: A stage with the settings in force.
+    description: A stage with its current settings.
     members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here.}
   stage_settings_request:
     description: "The settings to change."

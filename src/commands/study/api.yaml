@@ -16,15 +16,15 @@ operations:
     tag: Studies
     summary: List the studies
     description: |
-      In an order that is fixed for ever but arbitrary. With `stage` and `state` only those a reviewer may look for there:
-      a page may then have fewer studies than `limit`, even none, and still a `next`.
+      The order is arbitrary but stable. When filtered by `stage` and `state`, a page may be short or empty and still have a
+      `next` cursor.
     response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 1, stamp: "117203451199488005", title: Aspirin in acute stroke, year: 2019, doi: 10.1000/182, metadataVersion: 0, forms: []}], next: null}
   GetStudy:
     tag: Studies
     summary: Read a study
     description: |
-      Bibliographic fields, and for each form that anybody worked on the counts and the caller's own entry. What other
-      reviewers did is there (`members`) only for who may see it.
+      Returns the bibliographic fields and, for each form with sessions, the counts and the caller's entry. `members` is
+      included only if the caller may see others' work.
     response:
       id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
       version: 2
@@ -39,8 +39,8 @@ operations:
     tag: Studies
     summary: Correct a study's fields
     description: |
-      What is in `set` is set, what `clear` names is taken away, everything else stays. `metadataVersion` is the study's as
-      the person looked at it: when somebody corrected it since, the answer is `StaleBase`, base `metadata`. Identifiers
+      Sets the fields in `set` and removes those in `clear`. `metadataVersion` is the value the user saw.
+      If it is outdated, the response is `StaleBase`, base `metadata`. Identifiers
       move with the study: an old one is free at once; one held by a study with a similar or missing title is `ValidationFailed`, code
       `heldByAnotherStudy`, with that study's `studyId`.
     request: {metadataVersion: 0, set: {title: Aspirin in acute ischaemic stroke, pmid: "12345678"}, clear: [url]}
@@ -48,25 +48,25 @@ operations:
 
 types:
   correct_study_request:
-    description: What is corrected.
-    members: {metadataVersion: "The study's `metadataVersion` as the person looked at it."}
+    description: The fields to correct.
+    members: {metadataVersion: The `metadataVersion` the user saw.}
   study_label:
-    description: What a column of the imported file said of the study.
-    members: {name: The column., value: What it said.}
+    description: A column stored from the imported file.
+    members: {name: The column., value: The cell's value.}
   study_receipt:
-    description: The study after this.
+    description: The updated study.
     members: {version: The study's version after this.}
   add_studies_request:
     description: Rows to add.
   batch_receipt:
-    description: What became of the rows.
+    description: The rows' results.
   form_entry_view:
-    description: How a study stands with one form.
+    description: A study's progress on one form.
   member_entry_view:
     description: One reviewer's work on one study's form.
     members: {versionSeq: "Which version of the session, counted from 1."}
   row_receipt:
-    description: What became of one row.
+    description: One row's result.
     members: {studyId: "The study, when it was added or matched."}
     names: {code: errorCode}
   study_page:

@@ -3,27 +3,25 @@ operations:
     tag: Exports
     summary: Export answers as a table
     description: |
-      The current version of every completed session on this form, as CSV (RFC 4180, UTF-8): a row for each study and
-      reviewer, one for each unit instance behind it, one for each chosen option of a split question under which
-      something is answered; a column for each question, and one for each option of a multichoice. Columns that are no
-      questions have a `/` in their names. `docs/exports.md` has an example.
+      Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
+      followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
+      column; other columns have a `/` in their names. See `docs/exports.md`.
 
-      Nothing that is exported is left out silently: an answer that ends before it is complete was cut off, by a fault or
-      because the caller may not export any more, and the connection shows it. The same evidence gives the same bytes.
+      If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
+      same bytes.
     response: "study/id,reviewer/id,element/path,design,outcomes,outcomes[death],outcomes[pain]\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,,rct,death,1,0\r\n"
   ExportAnswersNdjson:
     tag: Exports
     summary: Export answers as lines of JSON
     description: |
-      The same sessions in the same order, an object a line (`application/x-ndjson`; the schema is a line's): the study,
-      the reviewer, the version, and every answer with its place, its typed value, its notes, its revision and stamp.
+      The sessions of the CSV export, in the same order, one object per line (`application/x-ndjson`; the schema describes a
+      line). Each has the study, reviewer and version, and every answer's path, typed value, notes, revision and stamp.
     response: {studyId: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5, customId: "0012", title: Aspirin and early recurrence, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, versionSeq: 2, formId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, formVersion: 1, stamp: "117203451199488007", savedAt: "2026-03-01T10:05:00.000Z", answers: [{question: blinding, path: [], value: double, notes: p. 3, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a, stamp: "117203451199488006"}]}
   ExportSeriesCsv:
     tag: Exports
-    summary: Export series, a row a point
+    summary: Export series, one row per point
     description: |
-      The series among the same answers, long: where it stands, the question, and a point's time, average and error. In
-      `answers.csv` a series is one cell.
+      Series answers in long format: path, question, time, average and error. In `answers.csv` a series is one cell.
     response: "study/id,reviewer/id,element/path,series/question,series/time,series/average,series/error\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,cohort=1f6e2d4c-3b5a-4798-8a6b-5c4d3e2f1a0b,weight,24,71.5,0.8\r\n"
   ExportAnswersXlsx:
     tag: Exports
@@ -60,7 +58,7 @@ operations:
     response: "TY  - JOUR\r\nID  - 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5\r\nTI  - Aspirin and early recurrence\r\nER  - \r\n"
   ExportManifest:
     tag: Exports
-    summary: What an export holds
+    summary: Read the export manifest
     description: |
       Counts, the digests of the three files' bytes, and what each column means. It walks the same sessions as the files
       do, so on a large project it takes as long. Its digests are those of the files when nothing was completed or
@@ -70,12 +68,12 @@ operations:
 types:
   export_answer:
     description: One answer of an exported session.
-    members: {path: "The elements it stands under, outermost first; of an element's own answer, the element too."}
+    members: {path: "The enclosing elements, outermost first. An element's own path ends with itself."}
   export_record:
-    description: All one reviewer answered on one study, in the version that is completed.
+    description: One reviewer's completed answers for one study.
     members: {answers: "In the order of the table's rows and columns."}
   export_manifest:
-    description: What an export holds.
+    description: The export manifest.
     members: {studies: Studies with a session in it., answers: Answers in it.}
   export_form_version:
     description: Sessions of one form version.
@@ -85,4 +83,4 @@ types:
     members: {name: Its name.}
   export_column:
     description: What one column of the table means.
-    members: {name: "As in the header: the question's id, or `question[option]`.", question: The question., options: "Of a choice, whose cells hold their ids."}
+    members: {name: "As in the header: the question's id, or `question[option]`.", question: The question., options: The options of a choice question. Cells contain their ids.}

@@ -121,9 +121,9 @@ static struct evd_outcome bad_parameter(const char *name, struct evd_call *call,
 
 static struct evd_outcome list_parse(struct evd_call *call) {
     bool by_stage = !evd_uuid_is_nil(call->page.stage), by_state = call->page.state.bytes != NULL;
-    if (by_stage != by_state) return bad_parameter("state", call, "goes with `stage`, and the other way round");
+    if (by_stage != by_state) return bad_parameter("state", call, "must be used together with `stage`");
     if (by_state && evd_names_find(&evd_names_pool_state, call->page.state) == 0)
-        return bad_parameter("state", call, "is untouched, inProgress or ready");
+        return bad_parameter("state", call, "must be untouched, inProgress or ready");
     return evd_list_check(call, &by_random_key);
 }
 

@@ -89,11 +89,12 @@ bool evd_embedded_copy(const char *from, const char *to, char ret_error[EVD_EMBE
     int lock = lock_of(source);
     bool copied = false;
     if (lock < 0 && (errno == EAGAIN || errno == EACCES))
-        (void)EVD_REFUSE(ret_error, "The store in %s is in use by another process, or not for this user.", from);
+        (void)EVD_REFUSE(ret_error, "The store in %s is in use by another process, or this user lacks permission.",
+                         from);
     else if (faccessat(source, "CURRENT", F_OK, 0) != 0)
         (void)EVD_REFUSE(ret_error, "%s holds no store.", from);
     else if (mkdir(to, 0700) != 0 || (target = open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) < 0)
-        (void)EVD_REFUSE(ret_error, "The directory %s cannot be made: %s.", to, strerrordesc_np(errno));
+        (void)EVD_REFUSE(ret_error, "The directory %s cannot be created: %s.", to, strerrordesc_np(errno));
     else
         copied = copy_files(source, target, ret_error);
     if (target >= 0) (void)close(target);

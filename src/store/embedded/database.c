@@ -113,11 +113,10 @@ static bool refuse_by_rocksdb(char ret_error[EVD_EMBEDDED_ERROR_BYTES], const ch
     else if (strstr(said, "While lock file") != NULL)
         (void)EVD_REFUSE(ret_error, "The store in %s is in use by another process.", directory);
     else if (strstr(said, "ahead of WALs") != NULL)
-        (void)EVD_REFUSE(
-            ret_error,
-            "A log in %.200s cannot be read as far as the store was written out (%.100s). Restore a backup, "
-            "or this directory with all that can be read: evidenced --restore.",
-            directory, said);
+        (void)EVD_REFUSE(ret_error,
+                         "A write-ahead log in %.200s ends before the flushed data (%.100s). Restore a backup, or "
+                         "salvage this directory with evidenced --restore.",
+                         directory, said);
     else
         (void)EVD_REFUSE(ret_error, "The store in %s cannot be opened: %s.", directory, said);
     rocksdb_free(said);
@@ -283,7 +282,7 @@ bool evd_database_flush(struct evd_database *database, char ret_error[EVD_EMBEDD
         rocksdb_flush_cf(database->base, options, database->families[family], &said);
     rocksdb_flushoptions_destroy(options);
     if (said == NULL) return true;
-    (void)EVD_REFUSE(ret_error, "The store cannot write out what it holds in memory: %s.", said);
+    (void)EVD_REFUSE(ret_error, "The store cannot flush to disk: %s.", said);
     rocksdb_free(said);
     return false;
 }

@@ -151,7 +151,7 @@ static bool open_database(struct evd_embedded *store, bool leaves_out_damaged,
     bool sound = evd_logs_are_sound(store->directory, found);
     if (!sound && !leaves_out_damaged)
         return EVD_REFUSE(
-            ret_error, "%.350s. Restore a backup, or try to restore this directory up to there: evidenced --restore.",
+            ret_error, "%.350s. Restore a backup, or salvage this directory up to the damage with evidenced --restore.",
             found);
     if (!evd_database_open(&store->database, &store->options, store->directory, true, ret_error)) return false;
     if (sound) return true;
@@ -164,7 +164,8 @@ static bool open_database(struct evd_embedded *store, bool leaves_out_damaged,
 static bool embedded_start(struct evd_embedded *store, const struct evd_embedded_options *options,
                            char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     if (mkdir(store->directory, 0700) != 0 && errno != EEXIST)
-        return EVD_REFUSE(ret_error, "The directory %s cannot be made: %s.", store->directory, strerrordesc_np(errno));
+        return EVD_REFUSE(ret_error, "The directory %s cannot be created: %s.", store->directory,
+                          strerrordesc_np(errno));
     if (!evd_space_suffices_to_open(&store->space))
         return EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to open the store.",
                           store->directory);

@@ -128,9 +128,8 @@ static bool check_one(struct check *check, int directory, const char *path, cons
         check->newest_number = number;
         check->newest_is_torn = check->complete_bytes < check->read_bytes;
     }
-    return sound ||
-           EVD_REFUSE(ret_error, "The log %.40s in %.200s is damaged at byte %ju, and commits stand behind that", name,
-                      path, (uintmax_t)check->bad_at);
+    return sound || EVD_REFUSE(ret_error, "The log %.40s in %.200s is damaged at byte %ju, and later commits follow",
+                               name, path, (uintmax_t)check->bad_at);
 }
 
 static bool check_all(const char *directory, bool *ret_newest_is_torn, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {

@@ -65,7 +65,7 @@ static bool reopen(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR
     if (!evd_database_open(&store->database, &store->options, store->directory, false, ret_error)) return false;
     if (evd_database_flush(&store->database, ret_error)) {
         if (resolve(store)) return true;
-        (void)EVD_REFUSE(ret_error, "What was being committed cannot be read back.");
+        (void)EVD_REFUSE(ret_error, "The pending commits cannot be read back.");
     }
     evd_database_close(&store->database);
     return false;

@@ -54,7 +54,7 @@ static bool discard(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYT
         (void)closedir(stream);
     else if (file >= 0)
         (void)close(file);
-    if (!ours) return EVD_REFUSE(ret_error, "%s is nothing that a restore left there; move it away first.", directory);
+    if (!ours) return EVD_REFUSE(ret_error, "%s was not created by a restore; move it away first.", directory);
     return gone || EVD_REFUSE(ret_error, "%s, which an earlier restore left, cannot be deleted: %s.", directory,
                               strerrordesc_np(error));
 }
@@ -92,7 +92,7 @@ static bool write_batch(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED
     rocksdb_write(rewriting->to.base, rewriting->options.write, rewriting->batch, &said);
     rocksdb_writebatch_clear(rewriting->batch);
     if (said == NULL) return true;
-    (void)EVD_REFUSE(ret_error, "The records cannot be written anew: %s.", said);
+    (void)EVD_REFUSE(ret_error, "The records cannot be rewritten: %s.", said);
     rocksdb_free(said);
     return false;
 }
@@ -114,7 +114,7 @@ static bool add_records(struct rewriting *rewriting, rocksdb_iterator_t *at, cha
     char *said = NULL;
     for (rocksdb_iter_seek_to_first(at); rocksdb_iter_valid(at); rocksdb_iter_next(at)) {
         size_t size_bytes = 0;
-        if (!add_record(rewriting, at)) return EVD_REFUSE(ret_error, "A record is not what was written.");
+        if (!add_record(rewriting, at)) return EVD_REFUSE(ret_error, "A record is corrupt.");
         (void)rocksdb_writebatch_data(rewriting->batch, &size_bytes);
         if (size_bytes >= batch_bytes && !write_batch(rewriting, ret_error)) return false;
     }

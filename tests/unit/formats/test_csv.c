@@ -46,9 +46,8 @@ START_TEST(an_ambiguous_delimiter_is_refused_with_its_candidates) {
     EXPECT_ALL(examples, &csv);
     struct reading reading;
     (void)reading_tell(&reading, evd_text_from(examples[0].content), &csv);
-    ck_assert(evd_text_equal(reading.refusal.message,
-                             EVD_TEXT("More than one character may separate the columns; say which one does. "
-                                      "It may be: comma, semicolon.")));
+    ck_assert(evd_text_equal(reading.refusal.message, EVD_TEXT("The column delimiter is ambiguous; specify it. "
+                                                               "It may be: comma, semicolon.")));
     reading_done(&reading);
 }
 END_TEST
@@ -289,13 +288,13 @@ START_TEST(a_place_is_told_in_words) {
     static const struct {
         const char *content, *message;
     } examples[] = {
-        {"title,year\n\"", "Row 2, column 1 (title): A cell begins with a quotation mark and nothing ends it."},
-        {"title,Primary Title\n",
-         "Row 1, column 2 (Primary Title): Two columns mean the same; rename or remove one of them. The other one is "
-         "column 1 (title)."},
+        {"title,year\n\"", "Row 2, column 1 (title): A quoted cell has no closing quotation mark."},
+        {"title,Primary Title\n", "Row 1, column 2 (Primary Title): Two columns map to the same field; rename or "
+                                  "remove one of them. The other one is "
+                                  "column 1 (title)."},
         /* A long name is cut between its characters. */
         {"title,x" EACUTE_40 EACUTE_40 "\nA,\"",
-         "Row 2, column 2 (x" EACUTE_39 "): A cell begins with a quotation mark and nothing ends it."},
+         "Row 2, column 2 (x" EACUTE_39 "): A quoted cell has no closing quotation mark."},
     };
     for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
         struct reading reading;
