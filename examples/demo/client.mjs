@@ -18,7 +18,7 @@ export class Client {
     const headers = { Authorization: `Bearer ${this.token}`, ...more };
     if (key) headers['Idempotency-Key'] = key;
     if (body !== undefined) {
-      headers['Content-Type'] = 'application/json';
+      headers['Content-Type'] ??= 'application/json';
       headers['Content-Length'] = Buffer.byteLength(body);
     }
     return headers;

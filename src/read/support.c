@@ -37,7 +37,7 @@ static const struct evd_field *field_at(const struct evd_index *index, size_t pa
 static enum evd_value_kind kind_of(const struct evd_field *field) {
     if (field->kind == EVD_KIND_UUID) return EVD_VALUE_UUID;
     if (field->kind == EVD_KIND_BOOLEAN) return EVD_VALUE_BOOL;
-    if (field->kind == EVD_KIND_STRING) return EVD_VALUE_TEXT;
+    if (field->kind == EVD_KIND_STRING || field->kind == EVD_KIND_ENUM) return EVD_VALUE_TEXT;
     if (field->kind == EVD_KIND_TIME) return EVD_VALUE_TIME;
     assert(field->kind == EVD_KIND_NUMBER || field->kind == EVD_KIND_STAMP);
     return EVD_VALUE_I64;
@@ -46,6 +46,10 @@ static enum evd_value_kind kind_of(const struct evd_field *field) {
 static struct evd_value value_in(const struct evd_record *record, const struct evd_field *field) {
     const void *at = (const uint8_t *)record + field->offset;
     struct evd_value value = {.kind = kind_of(field)};
+    if (field->kind == EVD_KIND_ENUM) {
+        value.text = evd_name_text(field->names, *(const struct evd_name *)at);
+        return value;
+    }
     switch (value.kind) {
     case EVD_VALUE_UUID: memcpy(&value.uuid, at, sizeof value.uuid); break;
     case EVD_VALUE_I64:

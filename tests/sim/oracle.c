@@ -108,6 +108,7 @@ void sim_oracle_committed(struct sim *sim, const struct simulated_commit *commit
     check_stamps(sim, commit);
     if (attempt->command->scope == EVD_WRITES_INSTANCES) return;
     check_level(sim, attempt);
+    sim_bulk_check_commit(sim, commit);
     sim_oracle_member(sim, attempt, commit);
     if (intent == NULL) {
         check_step(sim, attempt, commit);

@@ -19,6 +19,8 @@
 
 #include "sim.h"
 
+#include "bulk.h"
+
 #include "evidenced/base/arena.h"
 
 #define SIM_NOW UINT64_MAX

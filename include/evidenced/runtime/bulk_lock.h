@@ -1,0 +1,24 @@
+/*
+ * Enforcement of bulk locks: only the steps of the operation that a study's lock names may write that study.
+ * Every replace and delete of a Study passes the guard, whatever the command declares.
+ */
+#ifndef EVIDENCED_RUNTIME_BULK_LOCK_H
+#define EVIDENCED_RUNTIME_BULK_LOCK_H
+
+#include "evidenced/runtime/call.h"
+
+struct evd_bulk_limits {
+    bool disabled;                   /* no new updates; running ones finish */
+    int64_t max_studies, ceiling_ms; /* 0: the default */
+};
+
+/** The configured limits, with defaults filled in. */
+struct evd_bulk_limits evd_bulk_limits_of(const struct evd_call *call);
+
+/** For the refuse of a project-wide change: Locked while any study of the project is. Scans. */
+struct evd_outcome evd_bulk_lock_refuse_project(struct evd_call *call);
+
+/** The write guard: end the attempt as Locked unless the call may write the study as it was read. */
+void evd_bulk_lock_guard(struct evd_call *call, const struct evd_study *stored);
+
+#endif

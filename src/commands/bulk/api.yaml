@@ -1,0 +1,105 @@
+tags:
+  Bulk updates: Changing many studies from a spreadsheet, all or nothing. See docs/bulk-updates.md.
+
+operations:
+  CreateBulkUpdate:
+    tag: Bulk updates
+    summary: Update studies from a spreadsheet
+    description: |
+      The body is a CSV, TSV or XLSX file of at most 50 MiB with a `studyId` column. Other columns are named after a study's
+      fields; `stageId`, `reviewerId`, `decision` and `reason` record a decision in an external stage. An empty cell leaves its
+      field alone, and `<clear>` unsets it. An unreadable file is `ValidationFailed`. Otherwise an operation starts: poll
+      `Location`, or send `Prefer: wait=30`. One invalid row or busy study ends it as `refused` with no study changed;
+      `result.bulkUpdate` says why.
+    request: "studyId,customId\n3c4d5e6f-7081-8293-a4b5-c6d7e8f90011,0042\n"
+    response: &begun {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: bulkUpdate, status: running, phase: planning, progress: {done: 0, total: 1}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 1, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  ListBulkUpdateRows:
+    tag: Bulk updates
+    summary: Read the row report
+    description: |
+      One item per study and per refused row, ordered by result and then by row. It is the same for a dry run, and is deleted
+      30 days after the update ends.
+    response: {items: [{row: 2, studyId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011, result: changed, changes: [{field: customId, old: null, new: "0042"}]}], next: null}
+  UndoBulkUpdate:
+    tag: Bulk updates
+    summary: Undo a bulk update
+    description: |
+      Starts a bulk update that restores the old values. It is refused whole, listing the studies as `changedSince`, if
+      their fields or external decisions have changed. Reviewers' saved work does not prevent it.
+    response: *begun
+  ReleaseBulkUpdate:
+    tag: Bulk updates
+    summary: Release a quarantine
+    description: Lets a quarantined update unlock its studies as they are. The caller, time and reason stay on the operation.
+    request: {reason: A maintenance script wrote to the database.}
+    response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, version: 14}
+
+queries:
+  only: Only rows with this result.
+
+members:
+  bulkUpdate: The summary of a bulk update.
+  bulkUpdateLock: Present while a bulk update has locked the study. Its fields may still be rolled back.
+  externalDecisions: Screening decisions made in another tool. Shown only to those who may see other reviewers' work.
+  hasExternalData: A bulk update has committed decisions for this stage.
+
+enums:
+  stage_source: An `external` stage holds decisions made in another tool, and reviewers cannot work in it. The default is `canonical`.
+  bulk_result: What the update does, or would do, with a row.
+  bulk_stop: Why a bulk update did not commit.
+
+types:
+  bulk_lock:
+    description: An operation's exclusive hold on a study.
+    members: {operationId: The operation., since: When it started.}
+  external_decision:
+    description: A screening decision made in another tool.
+    members: {decision: The verdict., reason: "The reason, as free text."}
+  bulk_release_request:
+    description: The release of a quarantine.
+    members: {reason: For the audit record.}
+  bulk_problem:
+    description: Why a row prevents its bulk update.
+    members:
+      row: The row number, as a spreadsheet shows it.
+      code: The cause.
+      message: The cause in a sentence.
+      stageId: The stage in which a reviewer has claimed the study.
+      claimedUntil: When that claim expires unless it is renewed.
+      lockedBy: The operation that has locked the study.
+      heldBy: The study that holds the identifier, or gets it in an earlier row.
+  bulk_report:
+    description: The summary of a bulk update.
+    members:
+      fileSha256: The digest of the uploaded file.
+      fileBytes: Its size.
+      ignoredColumns: Columns that were not read.
+      planDigest: A digest of the planned results.
+      changed: Studies that the plan changes.
+      unchanged: Studies that already have the file's values.
+      refused: Invalid rows.
+      busy: Rows whose study is claimed, or locked by another operation.
+      quarantined: Studies that the rollback could not restore.
+      locked: Studies that are locked now.
+      applied: Studies that were written, including those restored later.
+      restored: Studies that were rolled back.
+      lastAppliedRow: Changes up to this row were applied.
+      firstRestoredRow: Applied changes from this row on were rolled back.
+      refusals: The first 50 refused or quarantined rows.
+      busyStudies: The first 50 busy studies.
+      reason: Why it did not commit.
+      message: The same in a sentence, with advice.
+      deadline: It rolls back unless it has committed by then.
+      retainedUntil: When the row report is deleted and undo stops being possible.
+      expired: The row report was deleted.
+      releasedBy: Who released the quarantine.
+      releasedAt: When they did.
+      releaseReason: Why they did.
+  field_change_view:
+    description: One value that changes.
+    members: {field: "A field of the study, or `decision`.", old: The value before., new: The value after.}
+  bulk_row_view:
+    description: The plan for one study, or a refused row.
+    members: {row: The first row that names the study., result: What happens to it., changes: The values that differ., problem: Why it prevents the update.}
+  bulk_row_page:
+    description: One page of a row report.

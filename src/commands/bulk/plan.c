@@ -1,0 +1,233 @@
+/* Planning: fold the file's rows, or the before-images of the update to undo, into one change per study. */
+#include "commands/bulk/bulk.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/title.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/runtime/bulk_lock.h"
+
+void evd_bulk_want_deciders(struct evd_call *call, struct evd_bulk_batch *batch, const struct evd_study_patch *patch) {
+    for (size_t i = 0; i < patch->decisions.count; i++) {
+        const struct evd_external_decision *decision = &patch->decisions.items[i];
+        evd_bulk_want(call, batch, EVD_IN_STAGE, decision->stage);
+        evd_bulk_want(call, batch, EVD_IN_MEMBERSHIP, evd_membership_id(call->ids.project, decision->reviewer));
+    }
+}
+
+static bool is_undo(const struct evd_phase_step *step) {
+    return !evd_uuid_is_nil(step->operation->undoes);
+}
+
+static struct evd_bulk_problem *check_deciders(struct evd_call *call, struct evd_phase_step *step,
+                                               const struct evd_study_patch *patch) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_bulk_state *state = step->state;
+    for (size_t i = 0; i < patch->decisions.count; i++) {
+        const struct evd_external_decision *decision = &patch->decisions.items[i];
+        const struct evd_stage *stage = evd_bulk_related(step->reads, EVD_IN_STAGE, decision->stage);
+        if (stage == NULL) return evd_bulk_problem_new(arena, EVD_ERROR_STAGE_NOT_FOUND, "stageId");
+        if (stage->source.value != EVD_SOURCE_EXTERNAL || stage->status.value != EVD_STAGE_STATUS_ACTIVE)
+            return evd_bulk_problem_new(arena, EVD_ERROR_STAGE_NOT_EXTERNAL, "stageId");
+        if (decision->verdict.value == 0 || is_undo(step)) continue;
+        evd_uuid membership = evd_membership_id(call->ids.project, decision->reviewer);
+        if (!evd_authority_is_member(evd_bulk_related(step->reads, EVD_IN_MEMBERSHIP, membership)))
+            return evd_bulk_problem_new(arena, EVD_ERROR_NOT_ACTIVE_MEMBER, "reviewerId");
+        if (evd_uuids_contain(state->stages, decision->stage)) continue;
+        if (state->stages.count == EVD_LIMIT_PAGE)
+            return evd_bulk_problem_new(arena, EVD_ERROR_TOO_MANY_DECISIONS, "stageId");
+        EVD_LIST_PUT(arena, state->stages, NULL, &decision->stage);
+    }
+    return NULL;
+}
+
+/* Makes `change` lead from `study` to `target`. It is untouched when a problem is returned. */
+static struct evd_bulk_problem *compute(struct evd_call *call, struct evd_phase_step *step,
+                                        struct evd_bulk_change *change, const struct evd_study *study,
+                                        struct evd_study *target) {
+    struct evd_arena *arena = evd_call_arena(call);
+    if (!is_undo(step)) target->former_title_key = study->former_title_key;
+    if (!is_undo(step) && study->former_title_key.size_bytes == 0 && !evd_text_equal(study->title, target->title))
+        target->former_title_key = evd_title_key(study->title, arena);
+    struct evd_study_patch *after = evd_study_diff(study, target, arena);
+    if (target->external_decisions.count > EVD_LIMIT_SUMMARY_MEMBERS ||
+        after->decisions.count > EVD_LIMIT_SUMMARY_MEMBERS)
+        return evd_bulk_problem_new(arena, EVD_ERROR_TOO_MANY_DECISIONS, "decision");
+    bool is_empty = after->fields == 0 && after->decisions.count == 0;
+    evd_bulk_classify(call, step, change, is_empty ? EVD_BULK_UNCHANGED : EVD_BULK_CHANGED, NULL);
+    change->study_version = study->base.version;
+    change->before = evd_study_diff(target, study, arena);
+    change->after = after;
+    if (is_empty) return NULL;
+    const struct evd_study *result = evd_study_patched(study, after, arena);
+    change->before_hash = evd_study_content_hash(study, arena);
+    change->after_hash = evd_study_content_hash(result, arena);
+    change->data_hash = evd_study_data_hash(result, arena);
+    return NULL;
+}
+
+/* Another update may have recorded a decision since this one was planned. */
+static bool overwrites_unseen_decision(const struct evd_bulk_change *change, const struct evd_study *study) {
+    for (size_t i = 0; i < change->after->decisions.count; i++) {
+        struct evd_study_patch before = {.decisions = {&change->before->decisions.items[i], 1}},
+                               after = {.decisions = {&change->after->decisions.items[i], 1}};
+        bool is_unseen = before.decisions.items->verdict.value == 0 || evd_study_patch_overwrites(study, &before);
+        if (is_unseen && evd_study_patch_overwrites(study, &after)) return true;
+    }
+    return false;
+}
+
+struct evd_bulk_problem *evd_bulk_revalidate(struct evd_call *call, struct evd_phase_step *step,
+                                             struct evd_bulk_change *change, const struct evd_study *study) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_bulk_problem *problem = check_deciders(call, step, change->after);
+    if (problem != NULL) return problem;
+    struct evd_study *target = evd_study_patched(study, change->after, arena);
+    struct evd_study_row row = evd_study_row_of(target);
+    if (!(evd_study_row_fields(&row) & (EVD_FIELDS_TITLE | EVD_FIELDS_IDENTIFIERS)))
+        return evd_bulk_problem_new(arena, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER, "title");
+    if (study->base.version == change->study_version) return NULL;
+    if (is_undo(step) && !evd_text_equal(change->undone_hash, evd_study_data_hash(study, arena)))
+        return evd_bulk_problem_new(arena, EVD_ERROR_CHANGED_SINCE, NULL);
+    if (overwrites_unseen_decision(change, study))
+        return evd_bulk_problem_new(arena, EVD_ERROR_EXISTING_DECISION, "decision");
+    return compute(call, step, change, study, target);
+}
+
+/* From a file. */
+
+static evd_uuid chunk_id(const struct evd_call *call, const struct evd_bulk_state *state) {
+    return evd_import_batch_id(call->ids.operation, (uint64_t)state->next_chunk);
+}
+
+static void read_rows(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_bulk_state *state = step->state;
+    const struct evd_bulk_chunk *chunk;
+    EVD_WANT(call, BULK_CHUNK, chunk_id(call, state), &chunk);
+    evd_reader_fetch(call);
+    if (chunk == NULL) {
+        evd_bulk_stop(step, EVD_STOP_HASH_MISMATCH);
+        return;
+    }
+    size_t left = chunk->rows.count - (size_t)state->next_row;
+    size_t limit =
+        evd_step_of(call)->retries == 0 ? EVD_BULK_PLAN_BATCH : EVD_BULK_PLAN_BATCH / 20; /* for very large studies */
+    struct evd_bulk_batch *batch = step->reads = evd_bulk_batch_new(call, left < limit ? left : limit);
+    evd_bulk_want(call, batch, EVD_IN_BULK_CHUNK, chunk->base.id);
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct evd_bulk_row *row = &chunk->rows.items[(size_t)state->next_row + i];
+        EVD_WANT(call, STUDY, row->study, &batch->studies[i]);
+        evd_bulk_want(call, batch, EVD_IN_BULK_CHANGE, evd_bulk_change_id(call->ids.operation, row->study));
+        evd_bulk_want_deciders(call, batch, row->patch);
+    }
+}
+
+static struct evd_bulk_problem *fold_row(struct evd_call *call, struct evd_phase_step *step,
+                                         const struct evd_bulk_row *row, struct evd_bulk_change *change,
+                                         const struct evd_study *study) {
+    struct evd_arena *arena = evd_call_arena(call);
+    if (row->problem != NULL) return row->problem;
+    if (!evd_study_is_there(study)) return evd_bulk_problem_new(arena, EVD_ERROR_NO_SUCH_STUDY, "studyId");
+    if (study->bulk_lock != NULL) { /* its values may still be rolled back, so even an equal cell may be a change */
+        struct evd_bulk_problem *locked = evd_bulk_problem_new(arena, EVD_ERROR_STUDY_LOCKED, NULL);
+        locked->locked_by = study->bulk_lock->operation;
+        return locked;
+    }
+    struct evd_bulk_problem *problem = check_deciders(call, step, row->patch);
+    if (problem != NULL) return problem;
+    const struct evd_study *so_far = change->after == NULL ? study : evd_study_patched(study, change->after, arena);
+    if (evd_study_patch_overwrites(so_far, row->patch) ||
+        (change->after != NULL && overwrites_unseen_decision(change, study)))
+        return evd_bulk_problem_new(arena, EVD_ERROR_EXISTING_DECISION, "decision");
+    struct evd_study_patch patch = *row->patch;
+    patch.fields = evd_study_patch_edited_fields(so_far, &patch);
+    if (change->row == 0) change->row = row->row;
+    return compute(call, step, change, study, evd_study_patched(so_far, &patch, arena));
+}
+
+static void refuse_row(struct evd_call *call, struct evd_phase_step *step, const struct evd_bulk_row *row,
+                       struct evd_bulk_problem *problem) {
+    struct evd_bulk_change refused = {
+        .base.id = evd_made_id("bulkRow", call->ids.project, call->ids.operation, (uint64_t)row->row),
+        .operation = call->ids.operation,
+        .row = row->row,
+        .study = row->study};
+    evd_bulk_classify(call, step, &refused, evd_uuid_is_nil(problem->locked_by) ? EVD_BULK_REFUSED : EVD_BULK_BUSY,
+                      problem);
+    EVD_INSERT_RECORD(call, bulk_change, &refused);
+}
+
+static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_bulk_state *state = step->state;
+    struct evd_bulk_batch *batch = step->reads;
+    const struct evd_bulk_chunk *chunk = evd_bulk_related(batch, EVD_IN_BULK_CHUNK, chunk_id(call, state));
+    struct evd_uuid_map folded;
+    evd_uuid_map_init(&folded, evd_call_arena(call), batch->count);
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct evd_bulk_row *row = &chunk->rows.items[state->next_row++];
+        evd_uuid id = evd_bulk_change_id(call->ids.operation, row->study);
+        struct evd_bulk_change *change = evd_uuid_map_get(&folded, id);
+        if (change == NULL) {
+            const struct evd_bulk_change *stored = evd_bulk_related(batch, EVD_IN_BULK_CHANGE, id);
+            change = &batch->changes[i];
+            *change =
+                stored != NULL
+                    ? *stored
+                    : (struct evd_bulk_change){.base.id = id, .operation = call->ids.operation, .study = row->study};
+            evd_uuid_map_put(&folded, id, change);
+        }
+        struct evd_bulk_problem *problem = fold_row(call, step, row, change, batch->studies[i]);
+        if (problem != NULL) refuse_row(call, step, row, problem);
+    }
+    step->operation->visited += (int64_t)batch->count;
+    if ((size_t)state->next_row < chunk->rows.count) return false;
+    state->next_row = 0;
+    return ++state->next_chunk == state->chunk_count;
+}
+
+/* From an earlier update. No study has version 0, so the next phase validates and computes each inverse. */
+static bool plan_undo(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_bulk_batch *batch = step->reads;
+    const struct evd_operation *undone = evd_bulk_related(batch, EVD_IN_OPERATION, step->operation->undoes);
+    if (undone == NULL || undone->result->bulk->expired) evd_bulk_stop(step, EVD_STOP_EXPIRED);
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct evd_bulk_change *original = step->records[i];
+        batch->changes[i] =
+            (struct evd_bulk_change){.base.id = evd_bulk_change_id(call->ids.operation, original->study),
+                                     .operation = call->ids.operation,
+                                     .row = original->row,
+                                     .study = original->study,
+                                     .before = original->after,
+                                     .after = original->before,
+                                     .undone_hash = original->data_hash};
+        evd_bulk_classify(call, step, &batch->changes[i], EVD_BULK_CHANGED, NULL);
+    }
+    return evd_sweep_advance(call, step, 0, 0);
+}
+
+void evd_bulk_plan_read(struct evd_call *call, struct evd_phase_step *step) {
+    evd_uuid undone = step->operation->undoes;
+    if (is_undo(step))
+        evd_bulk_want(call, evd_bulk_batch_read(call, step, undone, EVD_BULK_PLAN_BATCH), EVD_IN_OPERATION, undone);
+    else
+        read_rows(call, step);
+}
+
+bool evd_bulk_plan_derive(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_bulk_batch *batch = step->reads;
+    struct evd_bulk_report *report = evd_bulk_report_of(step);
+    bool is_finished = is_undo(step) ? plan_undo(call, step) : plan_rows(call, step);
+    for (size_t i = 0; i < batch->count; i++) {
+        struct evd_bulk_change *change = &batch->changes[i];
+        if (change->after == NULL) continue;
+        change->identifiers = evd_bulk_identifier_ids(call, change->after);
+        EVD_PUT_RECORD(call, bulk_change, change);
+    }
+    int64_t limit = evd_bulk_limits_of(call).max_studies;
+    if (report->changed > limit && !is_undo(step)) {
+        evd_bulk_stop(step, EVD_STOP_TOO_MANY_STUDIES);
+        report->message =
+            evd_text_print(evd_call_arena(call), "One update can change at most %lld studies. " EVD_TEXT_FMT,
+                           (long long)limit, EVD_TEXT_ARG(report->message));
+    }
+    return is_finished;
+}

@@ -1,0 +1,207 @@
+/* Bulk study updates. */
+#include "body.h"
+#include "file.h"
+#include "operation.h"
+
+#include "evidenced/base/buffer.h"
+
+#include <unistd.h>
+
+enum { STAGING_SECONDS = 900, SHOWN_VALUE_BYTES = 60, CONTEXT_BYTES = 20 };
+
+static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
+    static const struct evd_ctl_column columns[] = {{"ROW", "row"},
+                                                    {"STUDY", "studyId"},
+                                                    {"RESULT", "result"},
+                                                    {"COLUMN", "column|field"},
+                                                    {"CUSTOM ID", "customId"},
+                                                    {"STAGE", "stageId"},
+                                                    {"REVIEWER", "reviewerId"},
+                                                    {"OLD", "old"},
+                                                    {"NEW", "new"},
+                                                    {"HELD BY", "heldBy|lockedBy"},
+                                                    {"WHY", "message"}};
+    if (json_array_size(lines) > 0) (void)fputc('\n', stdout);
+    evd_ctl_show_table(ctl, lines, columns, sizeof columns / sizeof *columns);
+}
+
+/* A long value is shown from just before its first difference. */
+static json_t *excerpt(const char *value, const char *other) {
+    size_t same = 0;
+    if (strlen(value) <= SHOWN_VALUE_BYTES) return json_string(value[0] == '\0' ? "(none)" : value);
+    while (value[same] != '\0' && value[same] == other[same])
+        same++;
+    size_t start = same > CONTEXT_BYTES ? evd_text_cut(evd_text_from(value), same - CONTEXT_BYTES).size_bytes : 0;
+    struct evd_text shown = evd_text_cut(evd_text_from(value + start), SHOWN_VALUE_BYTES);
+    return json_sprintf("%s" EVD_TEXT_FMT "%s", start > 0 ? "..." : "", EVD_TEXT_ARG(shown),
+                        value[start + shown.size_bytes] != '\0' ? "..." : "");
+}
+
+static json_t *add_line(json_t *lines, json_t *row, json_t *detail) {
+    json_t *line = json_copy(row);
+    (void)json_object_update(line, detail);
+    return json_array_append_new(lines, line) == 0 ? line : NULL;
+}
+
+static enum evd_ctl_exit show_rows(struct evd_ctl *ctl, const char *id) {
+    json_t *rows = NULL;
+    enum evd_ctl_exit status = evd_ctl_ask_all(ctl, EVD_CTL_PATH_BULK_ROWS, id, &rows);
+    if (status != EVD_CTL_DONE) return status;
+    json_t *edits = json_array(), *problems = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i), *changes = json_object_get(row, "changes");
+        if (json_object_get(row, "problem") != NULL) (void)add_line(problems, row, json_object_get(row, "problem"));
+        for (size_t at = 0; at < json_array_size(changes); at++) {
+            json_t *change = json_array_get(changes, at), *line = add_line(edits, row, change);
+            const char *before = evd_ctl_member(change, "old"), *after = evd_ctl_member(change, "new");
+            (void)json_object_set_new(line, "old", excerpt(before, after));
+            (void)json_object_set_new(line, "new", excerpt(after, before));
+        }
+    }
+    show_lines(ctl, edits);
+    show_lines(ctl, problems);
+    json_decref(edits);
+    json_decref(problems);
+    json_decref(rows);
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit exit_of(struct evd_ctl *ctl, const json_t *operation, const json_t *summary) {
+    if (json_integer_value(json_object_get(summary, "quarantined")) > 0 &&
+        json_object_get(summary, "releasedAt") == NULL)
+        return EVD_CTL_FAIL(
+            ctl,
+            "The update is quarantined and its studies stay locked. See `evidencectl bulk-update release --help`.");
+    if (strcmp(evd_ctl_member(operation, "status"), "refused") != 0) return EVD_CTL_DONE;
+    evd_ctl_complain(ctl, "The update was not applied. %s", evd_ctl_member(summary, "message"));
+    return EVD_CTL_REFUSED;
+}
+
+/* Closes the response. */
+static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *response, bool all_rows) {
+    static const char *const hidden[] = {"kind",        "skipRefused",    "counts",           "result",
+                                         "requestedBy", "refusals",       "busyStudies",      "message",
+                                         "deadline",    "lastAppliedRow", "firstRestoredRow", NULL};
+    json_t *summary = json_object_get(json_object_get(response->json, "result"), "bulkUpdate");
+    if (!evd_ctl_print_json(ctl, response)) {
+        (void)json_object_update(response->json, summary);
+        evd_ctl_show_object(ctl, response->json, hidden);
+        if (!all_rows) show_lines(ctl, json_object_get(summary, "refusals"));
+        if (!all_rows) show_lines(ctl, json_object_get(summary, "busyStudies"));
+    }
+    enum evd_ctl_exit status = all_rows ? show_rows(ctl, evd_ctl_member(response->json, "id")) : EVD_CTL_DONE;
+    if (status == EVD_CTL_DONE) status = exit_of(ctl, response->json, summary);
+    evd_ctl_answer_done(response);
+    return status;
+}
+
+static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
+    static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_DELIMITER, EVD_CTL_OPTION_ENCODING,
+                                                 EVD_CTL_OPTION_SHEET};
+    bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
+    struct evd_ctl_answer response;
+    struct evd_buffer path;
+    evd_buffer_init(&path, &ctl->arena, 0);
+    evd_buffer_add_text(&path, evd_text_from(call.path));
+    if (is_dry) evd_ctl_query(&path, "dryRun", EVD_TEXT("true"));
+    for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
+        if (evd_ctl_has(ctl, passed[i]))
+            evd_ctl_query(&path, evd_ctl_options[passed[i]].name, evd_text_from(evd_ctl_value(ctl, passed[i])));
+    call.path = evd_text_copy(&ctl->arena, evd_buffer_text(&path)).bytes;
+    enum evd_ctl_exit status = evd_ctl_operation_run(ctl, &call, is_dry ? "Checking" : "Updating", &response);
+    return status == EVD_CTL_DONE ? report(ctl, &response, is_dry && !evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) : status;
+}
+
+static enum evd_ctl_exit update(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_BULK_UPDATE, NULL, NULL);
+    call.content_type = "application/octet-stream";
+    call.silence_s = STAGING_SECONDS;
+    call.is_file = true;
+    enum evd_ctl_exit status = evd_ctl_file_open(ctl, ctl->operands[0], &call.file, &call.file_bytes);
+    if (status != EVD_CTL_DONE) return status;
+    status = run(ctl, call);
+    (void)close(call.file);
+    return status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_bulk_update = {
+    .name = "bulk-update",
+    .operands = "FILE",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(DELIMITER) |
+             EVD_CTL_TAKES(ENCODING) | EVD_CTL_TAKES(SHEET),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Change many studies from a spreadsheet: all of them, or none.",
+    .details =
+        "Reads CSV, TSV or XLSX with a studyId column, such as an edited `export references`. An empty cell leaves its "
+        "field alone, and <clear> unsets it. With --dry-run it prints each old and new value and changes nothing.",
+    .example = "evidencectl bulk-update references.xlsx --dry-run",
+    .run = update,
+};
+
+#define OPERATION_VERB(word, options)                                                                                  \
+    .name = "bulk-update " word, .operands = "OPERATION", .operand = EVD_CTL_OPERAND_ID, .least = 1, .most = 1,        \
+    .takes = (options) | EVD_CTL_TAKES(PROJECT)
+
+static struct evd_ctl_call operation_call(struct evd_ctl *ctl, enum evd_ctl_path path) {
+    return evd_ctl_call_of(ctl, path, evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
+}
+
+static enum evd_ctl_exit show(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = operation_call(ctl, EVD_CTL_PATH_GET_OPERATION);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    return status == EVD_CTL_DONE ? report(ctl, &response, true) : status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_bulk_show = {
+    OPERATION_VERB("show", EVD_CTL_READING),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Show a bulk update's progress, changes and problems.",
+    .run = show,
+};
+
+static enum evd_ctl_exit cancel(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = operation_call(ctl, EVD_CTL_PATH_CANCEL_OPERATION);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) evd_ctl_print_line("Cancelled. The update is rolling back.");
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_bulk_cancel = {
+    OPERATION_VERB("cancel", EVD_CTL_CHANGING),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Roll back a bulk update that has not committed yet.",
+    .run = cancel,
+};
+
+static enum evd_ctl_exit undo(struct evd_ctl *ctl) {
+    return run(ctl, operation_call(ctl, EVD_CTL_PATH_BULK_UNDO));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_bulk_undo = {
+    OPERATION_VERB("undo", EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN)),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Revert a committed bulk update, within 30 days.",
+    .details = "Nothing is reverted if the fields or external decisions of any of its studies have changed since.",
+    .run = undo,
+};
+
+static enum evd_ctl_exit release(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = operation_call(ctl, EVD_CTL_PATH_BULK_RELEASE);
+    return evd_ctl_make(ctl, &call, json_pack("{s:s}", "reason", evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)), NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_bulk_release = {
+    OPERATION_VERB("release", EVD_CTL_CHANGING | EVD_CTL_TAKES(REASON)),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(REASON),
+    .summary = "Unlock the studies of a quarantined bulk update.",
+    .details = "Studies that were changed outside the service stay as they are; `bulk-update show` lists their old "
+               "values. The operation records who released it, when and why.",
+    .run = release,
+};

@@ -1,0 +1,170 @@
+/*
+ * The row bulk-10000: an update of every study's PDF path, relative to reading and replacing the same records once in
+ * batches of 100; and Saves on other studies of the project meanwhile. BENCH_BULK_STUDIES sets another size.
+ */
+#include "inside.h"
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/records/bson.h"
+
+#include <jansson.h>
+#include <math.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+enum { DEFAULT_STUDIES = 10000, BATCH = 100, ABSTRACT_BYTES = 1500, REVIEWERS = 10, SAVES_PER_SECOND = 200 };
+
+struct bulk {
+    struct bench_process *process;
+    struct bench_inside *baseline;
+    struct bench_project project;
+    struct evd_arena arena;
+    struct evd_key *keys;
+    size_t count;
+    unsigned round;
+    char abstract[ABSTRACT_BYTES + 1];
+    atomic_bool stop;
+};
+
+static void add_batch(struct bulk *bulk, size_t first) {
+    struct bench_asker http = bench_http_asker(bulk->process);
+    struct evd_buffer body;
+    char *response;
+    evd_buffer_init(&body, &bulk->arena, (size_t)BATCH * (ABSTRACT_BYTES + 100));
+    for (size_t i = first; i < first + BATCH; i++)
+        evd_buffer_print(&body, "%s{\"title\":\"A study\",\"doi\":\"10.1/bulk.%zu\",\"abstract\":\"%s\"}",
+                         i == first ? "{\"studies\":[" : ",", i, bulk->abstract);
+    evd_buffer_add(&body, "]}", sizeof "]}");
+    http.ask(http.self, 0, evd_text_print(&bulk->arena, "/v1/projects/%s/studies/batch", bulk->project.project).bytes,
+             NULL, evd_buffer_text(&body).bytes, &response);
+    json_t *receipt = json_loads(response, 0, NULL);
+    for (size_t i = 0; i < BATCH; i++) {
+        const json_t *id = json_object_get(json_array_get(json_object_get(receipt, "rows"), i), "studyId");
+        bulk->keys[first + i] = (struct evd_key){.project = bench_person(0), .in = EVD_IN_STUDY};
+        if (!evd_uuid_parse(evd_text_from(json_string_value(id)), &bulk->keys[first + i].id))
+            bench_fail("%s", response);
+    }
+    json_decref(receipt);
+    free(response);
+}
+
+static void write_batch(const struct bulk *bulk, const struct evd_key *keys) {
+    struct evd_write writes[BATCH];
+    struct evd_image stored[BATCH] = {0};
+    struct evd_txn *txn = NULL;
+    struct evd_arena arena;
+    evd_arena_init(&arena, SIZE_MAX);
+    if (evd_txn_open(bulk->baseline->store, EVD_READ_SNAPSHOT, INT64_MAX, &arena, &txn).status != EVD_STORE_OK ||
+        evd_txn_get(txn, keys, BATCH, stored).status != EVD_STORE_OK)
+        bench_fail("the baseline cannot read");
+    for (size_t i = 0; i < BATCH; i++) {
+        struct evd_study study = {.base = {keys[i].id, keys[i].project, stored[i].version + 1, 1},
+                                  .title = EVD_TEXT("A study"),
+                                  .doi = EVD_TEXT("10.1/bulk.1000"),
+                                  .abstract = {bulk->abstract, ABSTRACT_BYTES},
+                                  .pdf_relative_path = EVD_TEXT("1/1000.pdf"),
+                                  .random_key = 1,
+                                  .added_at = 1};
+        writes[i] = (struct evd_write){.kind = stored[i].size_bytes == 0 ? EVD_INSERT : EVD_REPLACE,
+                                       .key = keys[i],
+                                       .before = stored[i],
+                                       .after = evd_bson_encode(&evd_type_study, &study, &arena)};
+    }
+    if (evd_txn_commit(txn, writes, BATCH).status != EVD_STORE_OK) bench_fail("the baseline cannot write");
+    evd_txn_close(txn);
+    evd_arena_done(&arena);
+}
+
+static double rate_since(const struct bulk *bulk, int64_t begun_ns) {
+    return (double)bulk->count * 1e9 / (double)(bench_now_ns() - begun_ns);
+}
+
+static double run_baseline(const struct bulk *bulk) {
+    int64_t begun_ns = bench_now_ns();
+    for (size_t i = 0; i < bulk->count; i += BATCH)
+        write_batch(bulk, bulk->keys + i);
+    return rate_since(bulk, begun_ns);
+}
+
+static double run_update(struct bulk *bulk) {
+    struct evd_buffer csv;
+    char id[BENCH_TEXT_BYTES], *response;
+    evd_buffer_init(&csv, &bulk->arena, 0);
+    evd_buffer_add_text(&csv, EVD_TEXT("studyId,pdfRelativePath\n"));
+    bulk->round++;
+    for (size_t i = 0; i < bulk->count; i++) {
+        evd_uuid_format(bulk->keys[i].id, id);
+        evd_buffer_print(&csv, "%s,%u/%zu.pdf\n", id, bulk->round, i);
+    }
+    int64_t begun_ns = bench_now_ns();
+    bench_http_send_file(bulk->process,
+                         evd_text_print(&bulk->arena, "/v1/projects/%s/bulk-updates", bulk->project.project).bytes,
+                         evd_buffer_text(&csv), &response);
+    if (strstr(response, "\"succeeded\"") == NULL ||
+        strstr(response, evd_text_print(&bulk->arena, "\"applied\":%zu,", bulk->count).bytes) == NULL)
+        bench_fail("the bulk update did not finish: %s", response);
+    free(response);
+    return rate_since(bulk, begun_ns);
+}
+
+static void *keep_updating(void *self) {
+    struct bulk *bulk = self;
+    while (!atomic_load(&bulk->stop))
+        (void)run_update(bulk);
+    return NULL;
+}
+
+static void measure_saves(struct bulk *bulk, double seconds) {
+    struct bench_asker http = bench_http_asker(bulk->process);
+    struct bench_pace pace = {.seconds = seconds, .per_second = SAVES_PER_SECOND};
+    struct bench_round idle, busy;
+    const char *studies[REVIEWERS];
+    pthread_t thread;
+    for (size_t i = 0; i < REVIEWERS; i++)
+        studies[i] = bench_project_study(&bulk->project);
+    struct bench_author *authors = bench_authors_new(&http, &bulk->project, studies, REVIEWERS, BENCH_CHANGED);
+    struct bench_fleet *fleet = bench_fleet_new(bulk->process, REVIEWERS,
+                                                bench_writers(&bulk->project, authors, studies, REVIEWERS, BENCH_SAVE));
+    bench_fleet_run(fleet, &pace, &idle);
+    if (pthread_create(&thread, NULL, keep_updating, bulk) != 0) bench_fail("no thread");
+    bench_fleet_run(fleet, &pace, &busy);
+    atomic_store(&bulk->stop, true);
+    (void)pthread_join(thread, NULL);
+    bench_row("bulk-save-p99", busy.p99_us / 1000, "ms", idle.p99_us / 1000, busy.p99_us / idle.p99_us, NAN);
+    bench_row("bulk-save-failed", (double)(busy.exhausted + busy.shed + busy.refused), "responses", NAN, NAN, NAN);
+    bench_fleet_free(fleet);
+    free(authors);
+}
+
+void bench_bulk(const struct bench_setting *setting) {
+    if (!bench_wants(setting, "bulk-10000")) return;
+    const char *size = getenv("BENCH_BULK_STUDIES");
+    struct bulk bulk = {.count = size == NULL ? DEFAULT_STUDIES : strtoul(size, NULL, 10) / BATCH * BATCH};
+    double rates[BENCH_MOST_ROUNDS], baselines[BENCH_MOST_ROUNDS];
+    evd_arena_init(&bulk.arena, SIZE_MAX);
+    const char *directory = evd_text_print(&bulk.arena, "%s/bulk", setting->directory).bytes;
+    if (mkdir(directory, 0700) != 0) bench_fail("cannot create %s", directory);
+    bulk.process = bench_process_start(setting->binary, directory, BENCH_WORKERS);
+    bulk.baseline = bench_inside_open(evd_text_print(&bulk.arena, "%s/inside", directory).bytes, 0);
+    bulk.keys = EVD_NEW_ARRAY(&bulk.arena, struct evd_key, bulk.count);
+    memset(bulk.abstract, 'a', ABSTRACT_BYTES);
+    struct bench_asker http = bench_http_asker(bulk.process);
+    bench_furnish(&http, &bulk.project);
+    for (size_t i = 0; i < bulk.count; i += BATCH)
+        add_batch(&bulk, i);
+    (void)run_baseline(&bulk);
+    for (unsigned i = 0; i < setting->rounds; i++) {
+        baselines[i] = run_baseline(&bulk);
+        rates[i] = run_update(&bulk);
+    }
+    double rate = bench_median(rates, setting->rounds), baseline = bench_median(baselines, setting->rounds);
+    bench_row(size == NULL ? "bulk-10000" : "bulk-custom-size", rate, "rows/s", baseline, rate / baseline, NAN);
+    bench_row("bulk-memory", bench_process_figures(bulk.process).peak_mib, "MiB", NAN, NAN, NAN);
+    measure_saves(&bulk, setting->seconds * setting->rounds);
+    bench_inside_close(bulk.baseline);
+    bench_process_stop(bulk.process);
+    evd_arena_done(&bulk.arena);
+}

@@ -1,0 +1,39 @@
+#include "bulk_commands.h"
+
+#include "calls.h"
+#include "imports.h"
+#include "publishing.h"
+
+#define BEGINS   "insert commandLedger 1\ninsert operation 1\n"
+#define LEDGERED "get membership 1\nget commandLedger 1\n"
+
+void bulk_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
+    char study[EVD_UUID_TEXT_BYTES + 1], csv[100];
+    evd_uuid_format(house->study, study);
+    (void)snprintf(csv, sizeof csv, "studyId,customId\n%s,Bulk\n", study);
+    const struct {
+        const struct evd_command *command;
+        const char *body, *calls;
+    } script[] = {
+        {&evd_command_create_bulk_update, csv,
+         LEDGERED "get stagedUpload 1\n" BEGINS "insert bulkChunk 1\ninsert openOperation 1\n"},
+        {&evd_command_list_bulk_update_rows, NULL, "get membership 1\nget operation 1\nscan bulkChange 1\n"},
+        {&evd_command_undo_bulk_update, NULL, LEDGERED "get operation 1\n" BEGINS "insert openOperation 1\n"},
+        {&evd_command_release_bulk_update, "{\"reason\":\"R\"}",
+         LEDGERED "get operation 1\n"}, /* nothing is quarantined */
+    };
+    struct evd_ids ids = {.project = house->project};
+    for (unsigned i = 0; i < sizeof script / sizeof *script; i++) {
+        if (budgeted != NULL) calls_watch(house);
+        struct reply reply = ask(house, script[i].command, ids, house->admin, command_id(70500 + i), script[i].body);
+        ck_assert_int_eq(reply.code,
+                         script[i].command == &evd_command_release_bulk_update ? EVD_VALIDATION_FAILED : EVD_OK);
+        if (budgeted != NULL) {
+            ck_assert_str_eq(calls_watched(house), script[i].calls);
+            budgeted(script[i].command);
+        }
+        if (i == 0) ids.operation = imports_id(&reply, "id");
+        operations_finish(house);
+        reply_done(&reply);
+    }
+}
