@@ -302,6 +302,10 @@ START_TEST(commands_without_a_lane_honour_the_lock) {
     ck_assert_ptr_nonnull(json_object_get(view.body, "bulkUpdateLock"));
     reply_done(&view);
     struct reply next = ask_ok(&house, &evd_command_next_study, ids, person(1), command_id(next_key++), "{}");
+    while (strstr(next.text, "searching") != NULL) {
+        reply_done(&next);
+        next = ask_ok(&house, &evd_command_next_study, ids, person(1), command_id(next_key++), "{}");
+    }
     ck_assert_msg(strstr(next.text, id_text(house.study)) != NULL ||
                       strstr(next.text, id_text(house.other_study)) != NULL,
                   "%s", next.text);

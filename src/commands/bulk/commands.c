@@ -52,7 +52,6 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
 static void create_derive(struct evd_call *call) {
     struct upload *upload = call->parts.state;
     struct evd_bulk_file *file = &upload->file;
-    if (evd_staging_clean(call, call->state)) return;
     evd_staging_write(call, call->state, &evd_type_bulk_chunk, &file->chunk.base, file->chunk_count - 1,
                       file->is_at_end);
     upload->next_read = call->parts.committed + 1;

@@ -265,7 +265,7 @@ static bool quarantine_derive(struct evd_call *call, struct evd_phase_step *step
 static bool release_derive(struct evd_call *call, struct evd_phase_step *step) {
     struct evd_bulk_report *report = evd_bulk_report_of(step);
     report->locked -= (int64_t)step->count;
-    if (!evd_bulk_release(call, step, report->applied > report->restored)) return false;
+    if (!evd_bulk_release(call, step, step->operation->result->changed > 0)) return false;
     report->locked = 0;
     report->retained_until = call->now_ms + EVD_BULK_RETENTION_MS;
     step->operation->visited = step->operation->row_count;

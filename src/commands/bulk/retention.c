@@ -41,6 +41,7 @@ static void purge_read(struct evd_call *call) {
 
 static void purge_derive(struct evd_call *call) {
     const struct purge *purge = call->state;
+    call->receipt = EVD_TEXT("{}");
     if (purge->operation == NULL) return;
     struct evd_operation *operation = EVD_CHANGE(call, operation, purge->operation);
     struct evd_bulk_report *report = operation->result->bulk;
