@@ -333,7 +333,24 @@ START_TEST(values_are_purged_after_thirty_days) {
 }
 END_TEST
 
-EVD_TEST_MAIN("bulk", cancel_rolls_back_and_leaves_the_import_undoable, losing_the_admin_role_rolls_back,
+START_TEST(verification_reports_a_lock_whose_operation_has_ended) {
+    begin();
+    expect_commit();
+    struct evd_study *orphan = study(0);
+    orphan->bulk_lock = &(struct evd_bulk_lock){.operation = update, .since = 1};
+    BEHIND_REPLACE(&house, study, orphan);
+    struct streamed findings = ask_streamed(&house, &evd_command_verify_project,
+                                            (struct evd_ids){.project = house.project}, house.admin, EVD_LIMIT_PAGE);
+    ck_assert_ptr_nonnull(strstr(findings.bytes, "a bulk lock of a running operation"));
+    streamed_done(&findings);
+    orphan->bulk_lock = NULL;
+    BEHIND_REPLACE(&house, study, orphan);
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("bulk", verification_reports_a_lock_whose_operation_has_ended,
+              cancel_rolls_back_and_leaves_the_import_undoable, losing_the_admin_role_rolls_back,
               time_unlocks_nothing_and_the_ceiling_rolls_back, a_paused_executor_cannot_write_after_a_takeover,
               an_out_of_band_write_is_quarantined_until_released, work_done_after_planning_survives_commit,
               an_identifier_taken_after_planning_rolls_back_to_the_state_at_locking,
