@@ -374,9 +374,10 @@ outcomes:
     do: Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
   Locked:
     means: An administrator is updating many studies at once, this one among them. It takes minutes.
-    when: The study is held by a bulk update, since `since`. Every command on the study is refused, nothing else.
+    when: The study is held by a bulk update, since `since`. Every write of the study is refused, and so are changes to the whole project.
     do: Keep the draft and go on typing; send the same request with the same key when `Retry-After` (120 s) is over.
     members:
+      reason: {type: string, enum: [bulkUpdate], description: What holds the lock.}
       since: {type: string, format: date-time, description: Since when the study is held.}
     required: [since]
     example: {since: "2026-03-01T11:58:00.000Z"}

@@ -81,6 +81,13 @@ groups:
           summary: "{{ $value }} operations of {{ $labels.instance }} are stuck"
           description: A record they need cannot be read; `operation-stuck` in the log names them.
 
+      - alert: EvidencedBulkUpdateQuarantined
+        expr: evidenced_operations_quarantined > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "A bulk update on {{ $labels.instance }} could not roll back"
+          description: Its studies stay locked until it is released; `operation-stalled` in the log names it.
+
       - alert: EvidencedClockSkew
         expr: max by (job) (evidenced_clock_skew_seconds) - min by (job) (evidenced_clock_skew_seconds) > 0.25
         for: 5m

@@ -207,6 +207,26 @@ async function typing(review, binaries, directory, daemon) {
   await lostDraft(review, daemon, review.openSession(ada, fresh(6)), others);
 }
 
+async function interruptedBulkUpdate(review, daemon) {
+  step('A bulk update, killed half-way');
+  const read = async () => JSON.stringify((await review.readAll(review.admin, `${review.path}/studies`))
+    .map((study) => ({ ...study, version: 0, stamp: 0 })));
+  const body = `studyId,pdfRelativePath\n${review.studies.map((id, i) => `${id},pdf/${i}.pdf\n`).join('')}`;
+  const request = { body, key: randomUUID(), headers: { 'Content-Type': 'text/csv', Prefer: 'wait=25' } };
+  const send = () => review.admin.ask('POST', `${review.path}/bulk-updates`, request);
+  const before = await read();
+  say('The administrator uploads a spreadsheet that gives every study a PDF path.');
+  await daemon.stop();
+  await daemon.start(['derived:8']); // the second transaction that applies changes
+  const { ended } = daemon;
+  expect(await send() === null, 'The daemon should have been killed during the update.');
+  await ended;
+  await daemon.whenUp();
+  const { restored } = (await send()).json.result.bulkUpdate;
+  expect(restored > 0 && await read() === before, 'The update should have been rolled back.');
+  holds(`Killed after ${restored} of ${review.studies.length} studies. The restarted daemon restored them and released every lock.`);
+}
+
 const remarks = {
   StaleBase: 'the lost race: a conflict, nothing written',
   AtCapacity: 'no place left: nothing written, the draft stays',
@@ -371,6 +391,7 @@ async function play(binaries, directory) {
     await twins(review);
     await droppedAnswer(review);
     await crashesUpClose(review, daemon);
+    await interruptedBulkUpdate(review, daemon);
     const inCommits = daemon.kills;
     await typing(review, binaries, directory, daemon);
     tell(review, daemon, inCommits);

@@ -50,6 +50,7 @@ enum evd_ctl_exit evd_ctl_operation_run(struct evd_ctl *ctl, const struct evd_ct
     if (status != EVD_CTL_DONE) return status;
     const char *id = id_of(ctl, &answer);
     while (status == EVD_CTL_DONE && id != NULL && has_status(&answer, "running")) {
+        if (strcmp(evd_ctl_member(answer.json, "phase"), "quarantined") == 0) break; /* it waits for a person */
         show_progress(&working, &answer);
         status = look_again(ctl, id, &answer);
     }

@@ -11,6 +11,7 @@ static enum evd_ctl_exit create(struct evd_ctl *ctl) {
     uint64_t grace = evd_ctl_number(ctl, EVD_CTL_OPTION_SUSPENDED_GRACE, 0);
     if (timeout > 0) json_object_set_new(body, "sessionTimeoutMinutes", json_integer((json_int_t)timeout));
     if (grace > 0) json_object_set_new(body, "suspendedGraceMinutes", json_integer((json_int_t)grace));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_EXTERNAL)) json_object_set_new(body, "source", json_string("external"));
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CREATE_STAGE, NULL, NULL);
     return evd_ctl_make(ctl, &call, body, NULL);
 }
@@ -21,7 +22,8 @@ const struct evd_ctl_verb evd_ctl_verb_stage_create = {
     .least = 1,
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(SESSION_TIMEOUT) |
-             EVD_CTL_TAKES(SUSPENDED_GRACE) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(REQUIRES_INCLUDE),
+             EVD_CTL_TAKES(SUSPENDED_GRACE) | EVD_CTL_TAKES(EXTERNAL) | EVD_CTL_TAKES(PROFILE) |
+             EVD_CTL_TAKES(REQUIRES_INCLUDE),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Create a stage and print its id.",
     .details = "Reviewers fill in --form there, screen by --profile, or both.",

@@ -192,6 +192,9 @@ static void open_runtime(struct evd_daemon *daemon) {
                                                        .began = evd_daemon_began,
                                                        .may_have_begun = evd_daemon_may_have_begun}};
     options.is_lock_node = text_of(daemon, EVD_CONFIG_LOCK_NODE)[0] != '\0';
+    options.bulk.max_studies = (int64_t)number_of(daemon, EVD_CONFIG_BULK_MAX_STUDIES);
+    options.bulk.disabled = options.bulk.max_studies == 0;
+    options.bulk.ceiling_ms = (int64_t)number_of(daemon, EVD_CONFIG_BULK_CEILING_MINUTES) * 60000;
     daemon->runtime = evd_runtime_open(&options);
     evd_daemon_drive(daemon);
     struct evd_figures_sources sources = {.runtime = daemon->runtime,

@@ -60,9 +60,16 @@ bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study
            (is_open_to_all(rules, study) || evd_stage_grantees(study, rules->stage->base.id, arena).count > 0);
 }
 
+struct evd_outcome evd_stage_refuse_external(const struct evd_stage *stage) {
+    if (stage->source.value != EVD_SOURCE_EXTERNAL) return evd_ok();
+    return evd_refused(EVD_REASON_OWNERSHIP, EVD_TEXT("This stage is external: its work is done in another tool."));
+}
+
 struct evd_outcome evd_slot_open(struct evd_slot slot, const struct evd_workflow *workflow,
                                  const struct evd_study *study, struct evd_arena *arena) {
     evd_uuid scope = evd_slot_scope(slot);
+    struct evd_outcome external = evd_stage_refuse_external(slot.rules->stage);
+    if (external.code != EVD_OK) return external;
     bool fenced = (slot.kind == EVD_SLOT_FORM ? slot.rules->form->fence : slot.rules->profile->fence) != NULL;
     bool completed = false;
     for (size_t i = 0; i < workflow->count; i++) {

@@ -25,6 +25,7 @@
     X(OPERATIONS, "evidenced_operations_open", "Unfinished operations.")                                               \
     X(OPERATIONS_STALLED, "evidenced_operations_stalled", "Open operations that are past their time limit.")           \
     X(OPERATIONS_STUCK, "evidenced_operations_stuck", "Of them, those that only a start or an operator moves again.")  \
+    X(QUARANTINED, "evidenced_operations_quarantined", "Bulk updates that keep their locks until they are released.")  \
     X(INSTANCES, "evidenced_instances", "Instances that write to this one's store, itself included.")                  \
     X(MAY_WRITE, "evidenced_may_write", "1 if this instance may write.")                                               \
     X(CLOCK_SKEW, "evidenced_clock_skew_seconds", "This host's clock minus MongoDB's; 0 on the embedded store.")       \
@@ -131,6 +132,7 @@ static double read_driver(struct evd_driver *driver, enum source source) {
     if (source == SOURCE_OPERATIONS) return (double)now.open;
     if (source == SOURCE_OPERATIONS_STALLED) return (double)now.stalled;
     if (source == SOURCE_OPERATIONS_STUCK) return (double)now.stuck;
+    if (source == SOURCE_QUARANTINED) return (double)now.quarantined;
     return (double)(source == SOURCE_STEPS ? now.steps : now.pauses);
 }
 
@@ -173,6 +175,7 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_OPERATIONS:
     case SOURCE_OPERATIONS_STALLED:
     case SOURCE_OPERATIONS_STUCK:
+    case SOURCE_QUARANTINED:
     case SOURCE_STEPS:
     case SOURCE_STEP_PAUSES: return read_driver(atomic_load(&figures->driver), source);
     case SOURCE_INSTANCES:

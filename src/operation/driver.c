@@ -269,6 +269,7 @@ static void take_up(struct evd_driver *driver, struct evd_running *running) {
     running->hand.busy = running->hand.answered = false;
     driver->in_hand--;
     driver->steps += took_effect;
+    running->is_quarantined = running->driven.stand.phase == EVD_PHASE_QUARANTINED;
     driver->pauses += running->hand.pauses > pauses;
     if (!running->is_known && running->may_be_missing && !running->is_expected) {
         leaves = false;
@@ -427,6 +428,7 @@ void evd_driver_figures(struct evd_driver *driver, struct evd_driver_figures *re
         figures.open++;
         figures.stuck += each->is_stuck;
         figures.stalled += each->is_stalled;
+        figures.quarantined += each->is_quarantined;
     }
     figures.in_hand = driver->in_hand;
     figures.steps = driver->steps;

@@ -43,6 +43,7 @@ const struct evd_operation *evd_operation_begin(struct evd_call *call, const str
         .scope = start.scope,
         .result = start.result,
         .dry_run = start.dry_run,
+        .undoes = start.undoes,
         .stalls_at = call->now_ms + (plan->time_limit_ms > 0 ? plan->time_limit_ms : EVD_OPERATION_TIME_LIMIT_MS),
         .state = encode_state(call, plan, start.state)};
     if (!start.hidden) {

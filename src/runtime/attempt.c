@@ -134,16 +134,7 @@ static void account_retry(struct evd_call *call) {
         call->seen[lane] = seen_of(lane_study(call, lane));
 }
 
-struct evd_outcome evd_study_refuse_locked(const struct evd_call *call, const struct evd_study *study) {
-    if (study == NULL || study->bulk_lock == NULL) return evd_ok();
-    char since[EVD_TIME_TEXT_BYTES + 1];
-    evd_time_format(study->bulk_lock->since, since);
-    struct evd_outcome locked = evd_outcome_of(EVD_LOCKED);
-    locked.members = evd_text_print(call->arena, "\"since\":\"%s\"", since);
-    return locked;
-}
-
-/* The one seam every Study write passes: a study held by a bulk update is refused here, whatever the command. */
+/* Makes Locked the first refusal. The guard in writes.c covers studies without a lane. */
 static struct evd_outcome refuse_locked(const struct evd_call *call) {
     struct evd_outcome outcome = evd_ok();
     for (size_t lane = 0; lane < call->lane_count && outcome.code == EVD_OK; lane++)

@@ -59,6 +59,15 @@ test('a dry run adds nothing, a file that cannot be read says where, an undone i
   assert.deepEqual([undone.outcome === 'Done' && undone.operation.counts.removed, await studiesOf(review)], [3, 0]);
 });
 
+test('a bulk update and its undo are followed to their end', async () => {
+  const { review, client } = await setUp();
+  await review.addStudies([{ title: 'Old' }]);
+  const done = await client.operations.bulkUpdate(review.project, `studyId,title\n${review.studies[0]},New\n`);
+  assert.ok(done.outcome === 'Done');
+  const undone = await client.operations.undoBulkUpdate(review.project, done.operation.id);
+  assert.equal(undone.outcome === 'Done' && undone.operation.result?.changed, 1);
+});
+
 test('any operation can be run to its end, after which it cannot be cancelled', async () => {
   const { review, client } = await setUp();
   const { stage } = await review.addForm();

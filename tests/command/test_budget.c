@@ -3,6 +3,7 @@
  *
  * A list here changes only on purpose: each line is a round trip on a store that is not in this process.
  */
+#include "../support/bulk_commands.h"
 #include "../support/calls.h"
 #include "../support/extraction.h"
 #include "../support/publishing.h"
@@ -502,6 +503,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_exposures();
     pin_exports();
     pin_drafts();
+    bulk_run_all(&house, mark_pinned);
     publishing_run_all(&house, screening_run_all(&house, mark_pinned), mark_pinned);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(is_pinned(table[i]), "the budget of %s is nowhere", table[i]->name);

@@ -4,6 +4,7 @@
  * OutOfMemory each time, and nothing is written; then the same call succeeds, and the day goes on.
  */
 #include "../support/behind.h"
+#include "../support/bulk_commands.h"
 #include "../support/imports.h"
 #include "../support/publishing.h"
 #include "../support/screening.h"
@@ -262,6 +263,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     extract();
     type();
     import();
+    bulk_run_all(&house, NULL);
     publishing_run_all(&house, screening_run_all(&house, NULL), NULL);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);

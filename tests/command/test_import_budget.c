@@ -66,7 +66,7 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
                                  "insert importBatch 1\n"
                                  "insert openOperation 1\n");
     imports_run(&imports);
-    expect_view(&evd_command_get_operation, ids, "get membership 1\nget operation 1\n");
+    expect_view(&evd_command_get_operation, ids, "get membership 1\nget operation 1\nget openOperation 1\n");
     expect_view(&evd_command_list_citations, ids, "get membership 1\nget study 1\nscan citation 1\n");
     expect_view(&evd_command_list_operations, ids, "get membership 1\nscan operation 1\n");
     expect_view(&evd_command_list_operation_rows, ids,
@@ -76,6 +76,7 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
     expect_calls("UndoImport", "get membership 1\n"
                                "get commandLedger 1\n"
                                "get operation 1\n"
+                               "scan study 0\n"
                                "insert commandLedger 1\n"
                                "insert operation 1\n"
                                "insert openOperation 1\n"

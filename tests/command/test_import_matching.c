@@ -57,10 +57,15 @@ static evd_uuid import(const char *csv, const char *expected) {
     return id;
 }
 
-static evd_uuid undo(evd_uuid operation) {
+static evd_uuid begin_undo(evd_uuid operation) {
     struct reply begun = imports_undo(&imports, house.admin, next_id++, operation);
     evd_uuid id = imports_id(&begun, "id");
     reply_done(&begun);
+    return id;
+}
+
+static evd_uuid undo(evd_uuid operation) {
+    evd_uuid id = begin_undo(operation);
     imports_run(&imports);
     return id;
 }
@@ -173,13 +178,16 @@ START_TEST(a_locked_study_is_neither_filled_nor_emptied_nor_removed) {
     evd_uuid first = import("title,doi\nWalking,10.1/w\n", "1 0 0"),
              second = import("title,doi,year\nWalking,10.1/w,2019\n", "0 1 0");
     struct evd_study *study = study_of(first);
+    evd_uuid undo_second = begin_undo(second), undo_first = begin_undo(first); /* a lock would refuse them */
     study->bulk_lock = &(struct evd_bulk_lock){.operation = person(9), .since = 1};
     BEHIND_REPLACE(&house, study, study);
     int64_t version = study_of(first)->base.version;
     ck_assert_str_eq(reported(import("title,doi,pmid\nWalking,10.1/w,7\n", "0 1 0"), "matched", "code"), "studyLocked");
-    ck_assert_str_eq(reported(undo(second), "stayed", "code"), "studyLocked");
-    ck_assert_str_eq(reported(undo(first), "stayed", "code"), "studyLocked");
+    ck_assert_str_eq(reported(undo_second, "stayed", "code"), "studyLocked");
+    ck_assert_str_eq(reported(undo_first, "stayed", "code"), "studyLocked");
     ck_assert_int_eq(study_of(first)->base.version, version);
+    study->bulk_lock = NULL; /* verification reports a lock without an operation */
+    BEHIND_REPLACE(&house, study, study);
     end();
 }
 END_TEST

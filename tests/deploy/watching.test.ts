@@ -87,6 +87,7 @@ const stories: { when: string; series: Record<string, string>; fire: string[] }[
   { when: 'a sync failed', series: { 'evidenced_store_recoveries_total': '2x100 3x20' }, fire: ['EvidencedDiskFails'] },
   { when: 'the disk fills', series: { 'evidenced_store_free_bytes': '84000000000-100000000x120' }, fire: ['EvidencedDiskFills'] },
   { when: 'an operation is stuck', series: { 'evidenced_operations_stuck': '1x120' }, fire: ['EvidencedOperationStuck'] },
+  { when: 'a bulk update is quarantined', series: { 'evidenced_operations_quarantined': '1x120' }, fire: ['EvidencedBulkUpdateQuarantined'] },
   { when: 'only the database clock is off', series: { 'evidenced_clock_skew_seconds': '5x120', 'evidenced_clock_skew_seconds{instance="two"}': '5.2x120' }, fire: [] },
   { when: 'clocks differ by 300 ms', series: { 'evidenced_clock_skew_seconds': '0x120', 'evidenced_clock_skew_seconds{instance="two"}': '0.3x120' }, fire: ['EvidencedClockSkew'] },
   { when: 'clocks differ by two seconds', series: { 'evidenced_clock_skew_seconds': '0x120', 'evidenced_clock_skew_seconds{instance="two"}': '2x120' }, fire: ['EvidencedClockSkew', 'EvidencedClockSkewCritical'] },

@@ -72,6 +72,7 @@ type Role = Schemas['Role'];
 const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler'], ['acquireLock', 'renewLock', 'releaseLock']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getLock']],
+  [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [
     'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory',
     'getSession', 'listSessionVersions', 'getSessionVersion', 'getSessionChanges', 'getSessionById', 'listSessionVersionsById', 'getSessionVersionById', 'getSessionChangesById',

@@ -12,7 +12,7 @@ const elsewhere = new Set([
   'Locked', 'FormVersionNotRenderable', // no operation of this version brings them about
   'PublicationInProgress', 'Fenced', // too brief to provoke here: tests/command/test_fences.c
 ]);
-const operationsElsewhere = new Set(['cancelOperation', 'releaseFence']); // likewise
+const operationsElsewhere = new Set(['cancelOperation', 'releaseFence', 'releaseBulkUpdate']); // likewise
 const described = new Set(operations.flatMap(({ operation }) => operation['x-outcomes'] ?? []));
 const edge = ['Unauthenticated', 'MethodNotAllowed', 'LengthRequired', 'BodyTooLarge', 'PathTooLong', 'UnsupportedMediaType', 'Busy', 'HeadersTooLarge', 'NotImplemented', 'Draining'];
 

@@ -355,6 +355,9 @@ char *bench_import_csv(unsigned rows);
 /** Measure the import-scale rows, on a daemon of their own. */
 void bench_import_scale(const struct bench_setting *setting);
 
+/** Measure the bulk update rows, on a daemon of their own. */
+void bench_bulk(const struct bench_setting *setting);
+
 struct bench_rows;
 
 /** The records of such files, written from one thread. */

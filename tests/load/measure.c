@@ -270,6 +270,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_process_stop(bench.process);
     bench_inside_close(bench.inside);
     bench_review(setting);
+    bench_bulk(setting);
     bench_import_scale(setting);
     return true;
 }

@@ -2,6 +2,7 @@
  * An administrator: revokes reviewers, restores them, releases drafts, imports studies and undoes that. In the end
  * everybody is restored, so that everybody can be answered.
  */
+#include "bulk.h"
 #include "sim.h"
 
 #include "evidenced/records/keys.h"
@@ -79,6 +80,11 @@ static void add_studies(struct sim *sim) {
 }
 
 static void do_something(struct sim *sim) {
+    struct sim_intent *bulk = sim_bulk_intent(sim);
+    if (bulk != NULL) {
+        begin(sim, bulk);
+        return;
+    }
     if (sim->hasty && sim_below(sim, 4) > 0) {
         if (sim_below(sim, 2) == 0)
             import(sim);

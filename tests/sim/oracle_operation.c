@@ -100,7 +100,7 @@ static void check_operation(struct sim *sim, const struct evd_operation *operati
     bool running = operation->status.value == EVD_OPERATION_RUNNING;
     if (running != (sim_find(sim, EVD_IN_OPEN_OPERATION, operation->base.id) != NULL))
         sim_fail(sim, running ? "a running operation is not listed as open" : "a settled operation is listed as open");
-    if (!running) check_settled(sim, operation);
+    if (!running && operation->stalls_at == 0) check_settled(sim, operation);
 }
 
 /* An undo waits for the attempts of its own host, and looks again. Those of others, and commits whose fate nobody
@@ -122,4 +122,5 @@ void sim_oracle_operations(struct sim *sim) {
         check_operation(sim, operation);
     }
     check_taken_away(sim);
+    sim_bulk_check_store(sim);
 }

@@ -73,12 +73,29 @@ export class Operations {
    * a lost answer is the same import, not a second one.
    */
   async importFile(project: string, file: Blob | string, options: ImportOptions = {}): Promise<OperationResult> {
-    const { dryRun, skipRefused, delimiter, labels, source, columns, encoding, sheet, mediaType = mediaTypeOf(file), onProgress, ...others } = options;
+    const { dryRun, skipRefused, delimiter, labels, source, columns, encoding, sheet, mediaType = mediaTypeOf(file) } = options;
     const map = Object.entries(columns ?? {}).map(([column, field]) => `${column}=${field}`);
     const path = pathOf('/v1/projects/{project}/imports', { project }, { dryRun, skipRefused, delimiter, label: labels, source, map, encoding, sheet });
+    return this.#upload(project, path, file, mediaType, options);
+  }
+
+  /** Change studies from a spreadsheet with a `studyId` column, all or nothing, and follow that to its end. */
+  bulkUpdate(project: string, file: Blob | string, options: Omit<ImportOptions, 'skipRefused' | 'labels' | 'source' | 'columns'> = {}): Promise<OperationResult> {
+    const { dryRun, delimiter, encoding, sheet, mediaType = mediaTypeOf(file) } = options;
+    const path = pathOf('/v1/projects/{project}/bulk-updates', { project }, { dryRun, delimiter, encoding, sheet });
+    return this.#upload(project, path, file, mediaType, options);
+  }
+
+  /** Revert a committed bulk update, all or nothing. */
+  async undoBulkUpdate(project: string, operation: string, options: FollowOptions & Pick<CommandOptions, 'intent'> = {}): Promise<OperationResult> {
+    const path = pathOf('/v1/projects/{project}/bulk-updates/{operation}/undo', { project, operation });
+    return this.#toTheEnd(project, await this.#commands.sendAs('POST', path, null, options), options);
+  }
+
+  async #upload(project: string, path: string, file: Blob | string, mediaType: string, options: ImportOptions): Promise<OperationResult> {
     const mark = markOf(file);
     const begun: Result<OperationView> = await this.#commands.sendAs('POST', path, file, {
-      attemptMs: UPLOAD_MS, patienceMs: UPLOAD_MS, ...others, headers: { 'Content-Type': mediaType },
+      attemptMs: UPLOAD_MS, patienceMs: UPLOAD_MS, ...options, headers: { 'Content-Type': mediaType },
       ...(mark === undefined ? {} : { mark }),
     });
     return this.#toTheEnd(project, begun, options);

@@ -45,6 +45,9 @@ bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study
 /** The reviewers who were personally granted the study in that stage. */
 struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena);
 
+/** Refused (ownership) for an external stage. evd_slot_open checks this first. */
+struct evd_outcome evd_stage_refuse_external(const struct evd_stage *stage);
+
 /**
  * Fenced while the scope or a stage bound to it is changing. StageCompleted when the slot's stage is Completed, or
  * another bound stage is that holds `study` (NULL: only the slot's stage counts).

@@ -73,6 +73,7 @@ bool evd_driver_step(struct evd_driver *driver);
 void evd_driver_stop(struct evd_driver *driver);
 
 struct evd_driver_figures {
+    size_t quarantined;
     size_t open;     /* operations that are not settled */
     size_t stuck;    /* of them */
     size_t stalled;  /* of them, past their time limit */

@@ -61,6 +61,7 @@ struct evd_operation_start {
     int64_t total;     /* items to process, when known */
     struct evd_operation_result *result; /* what is known at the start, or NULL; borrowed for the attempt */
     bool dry_run;
+    evd_uuid undoes;
     bool hidden; /* maintenance: not listed, and run on nobody's behalf */
 };
 

@@ -8,6 +8,7 @@
 #ifndef EVIDENCED_RUNTIME_RUNTIME_H
 #define EVIDENCED_RUNTIME_RUNTIME_H
 
+#include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/runtime/call.h"
 
 struct evd_clock;
@@ -44,6 +45,7 @@ struct evd_runtime_options {
     struct evd_runtime_observer observer;
     const struct evd_runtime_fleet *fleet; /* borrowed; NULL: nobody else writes to the store */
     bool is_lock_node;                     /* locks and lanes follow the home map */
+    struct evd_bulk_limits bulk;
 };
 
 struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options);

@@ -74,7 +74,7 @@ static struct evd_outcome refuse_studies(struct evd_call *call, const struct bat
                                EVD_ERROR_NO_SUCH_STUDY);
     for (size_t i = 0; i < state->ids.count; i++) {
         const struct evd_study *study = state->chosen[i];
-        if (study->bulk_lock != NULL) return evd_outcome_of(EVD_LOCKED);
+        if (study->bulk_lock != NULL) return evd_study_refuse_locked(call, study);
         if (study->open_in.count >= EVD_LIMIT_BOUND_STAGES ||
             evd_summary_of(study)->grants.count >= EVD_LIMIT_SUMMARY_MEMBERS)
             return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,

@@ -25,7 +25,7 @@ struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot,
     evd_uuid scope = evd_slot_scope(slot);
     if (evd_uuid_is_nil(scope))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This stage has no published form or profile."));
-    if (study->bulk_lock != NULL) return evd_outcome_of(EVD_LOCKED);
+    if (study->bulk_lock != NULL) return evd_study_refuse_locked(call, study);
     struct evd_outcome outcome = evd_slot_open(slot, update->workflow, study, evd_call_arena(call));
     if (outcome.code != EVD_OK) return outcome;
     if (evd_slot_is_filled_by(slot, study, call->caller))

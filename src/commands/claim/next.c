@@ -134,7 +134,7 @@ static void next_read(struct evd_call *call) {
 
 static struct evd_outcome next_refuse(struct evd_call *call) {
     const struct next *state = call->state;
-    return evd_outcome_of(state->rules == NULL ? EVD_NOT_FOUND : EVD_OK);
+    return state->rules == NULL ? evd_outcome_of(EVD_NOT_FOUND) : evd_stage_refuse_external(state->rules->stage);
 }
 
 static void move_cursor(struct evd_call *call, const struct next *state) {

@@ -30,6 +30,14 @@ static void evict_body(void *call) {
     evd_call_evict_body(call);
 }
 
+struct evd_table_options evd_file_options(struct evd_call *call) {
+    return (struct evd_table_options){.delimiter = call->options.delimiter,
+                                      .prefers_tabs = call->media == EVD_MEDIA_TSV,
+                                      .encoding = text_argument(call, &evd_parameter_encoding),
+                                      .sheet = text_argument(call, &evd_parameter_sheet),
+                                      .eviction = {evict_body, call}};
+}
+
 struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import_file *file) {
     struct evd_argument map = evd_call_argument(call, &evd_parameter_map);
     struct evd_column_mapping *mappings = EVD_NEW_ARRAY(call->arena, struct evd_column_mapping, map.count);
@@ -78,10 +86,15 @@ static void note(struct evd_errors *errors, const struct evd_table_refusal *refu
     error->members = evd_buffer_text(&members);
 }
 
+struct evd_outcome evd_file_refusal(struct evd_call *call, const struct evd_table_refusal *refusal) {
+    struct evd_errors *errors = EVD_NEW(call->arena, struct evd_errors);
+    evd_errors_init(errors, call->arena);
+    note(errors, refusal);
+    return evd_errors_outcome(errors);
+}
+
 static void refuse_file(struct evd_call *call, struct evd_import_file *file, const struct evd_table_refusal *refusal) {
-    evd_errors_init(&file->row_errors, call->arena);
-    note(&file->row_errors, refusal);
-    file->refusal = evd_errors_outcome(&file->row_errors);
+    file->refusal = evd_file_refusal(call, refusal);
     file->has_row = false;
 }
 

@@ -10,6 +10,12 @@
 
 extern const struct evd_parameter evd_parameter_map, evd_parameter_encoding, evd_parameter_sheet;
 
+/** The request's options for reading its body as a plain table. */
+struct evd_table_options evd_file_options(struct evd_call *call);
+
+/** ValidationFailed for an unreadable file, in the call's arena. */
+struct evd_outcome evd_file_refusal(struct evd_call *call, const struct evd_table_refusal *refusal);
+
 struct evd_import_file {
     struct evd_reference_options options;
     struct evd_references *reader;

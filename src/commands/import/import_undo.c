@@ -11,6 +11,7 @@
 #include "evidenced/base/canary.h"
 #include "evidenced/read/operation.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/bulk_lock.h"
 
 struct begin_undo {
     const struct evd_operation *import, *undo; /* undo: the last, if it was undone before */
@@ -37,7 +38,7 @@ static struct evd_outcome begin_refuse(struct evd_call *call) {
     if (import->status.value != EVD_OPERATION_SUCCEEDED || import->dry_run)
         return evd_invalid(call, "", EVD_ERROR_NOTHING_TO_UNDO);
     if (is_undone(state->undo)) return evd_invalid(call, "", EVD_ERROR_ALREADY_UNDONE);
-    return evd_ok();
+    return evd_bulk_lock_refuse_project(call);
 }
 
 static void begin_derive(struct evd_call *call) {

@@ -60,6 +60,7 @@ types:
       kind: The type of operation.
       scopeId: The form, profile or stage that it changes.
       cancelledBy: Who asked to cancel it.
+      leaseExpiresAt: Another daemon takes the operation over unless the lease is renewed by then.
       result: Left out for imports.
       status: Is it under way, or how did it end?
-      undoes: The import it undoes; null for an import.
+      undoes: The import or bulk update that it undoes, if any.

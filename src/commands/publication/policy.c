@@ -5,6 +5,7 @@
 #include "commands/publication/publication.h"
 #include "evidenced/domain/standing.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/bulk_lock.h"
 
 static const struct evd_version_policy *find(const struct evd_version_policy *policies, size_t count, int64_t seq) {
     for (size_t i = 0; i < count; i++)
@@ -53,7 +54,8 @@ static struct evd_outcome revise_refuse(struct evd_call *call) {
     if (request->seq >= publication->seq) return evd_invalid(call, "/publishedVersion", EVD_ERROR_UNKNOWN_FORM_VERSION);
     if (request->base_generation != generation_of(head))
         return evd_stale_number(call, "policy", request->base_generation, generation_of(head));
-    return evd_bound_stages_refuse(call, publication->workflow, head->record->id);
+    struct evd_outcome locked = evd_bulk_lock_refuse_project(call);
+    return locked.code != EVD_OK ? locked : evd_bound_stages_refuse(call, publication->workflow, head->record->id);
 }
 
 static void revise_derive(struct evd_call *call) {

@@ -2,6 +2,7 @@
  * Publication. Phase 1 is the command, at constant cost; phase 2 is the operation that it begins.
  */
 #include "commands/publication/publication.h"
+#include "evidenced/runtime/bulk_lock.h"
 
 struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid preview_digest) {
     struct evd_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_publication);
@@ -32,7 +33,9 @@ struct evd_outcome evd_publication_refuse(struct evd_call *call, const struct ev
             .code = EVD_SIZE_LIMIT_EXCEEDED,
             .detail =
                 evd_text_print(evd_call_arena(call), "At most %d versions can be published.", EVD_LIMIT_POLICIES)};
-    return publication->seq == 1 ? evd_ok() : evd_bound_stages_refuse(call, publication->workflow, head->record->id);
+    if (publication->seq == 1) return evd_ok();
+    struct evd_outcome locked = evd_bulk_lock_refuse_project(call);
+    return locked.code != EVD_OK ? locked : evd_bound_stages_refuse(call, publication->workflow, head->record->id);
 }
 
 evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publication *publication,

@@ -6,6 +6,7 @@
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/bulk_lock.h"
 
 /* One step of the verification. */
 struct check {
@@ -170,7 +171,7 @@ static struct evd_outcome complete_refuse(struct evd_call *call) {
     if (stage == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (((const struct evd_complete_stage_request *)call->request)->dry_run) return evd_ok();
     if (stage->fence != NULL) return evd_outcome_of(EVD_FENCED);
-    if (stage->status.value != EVD_STAGE_STATUS_COMPLETED) return evd_ok();
+    if (stage->status.value != EVD_STAGE_STATUS_COMPLETED) return evd_bulk_lock_refuse_project(call);
     return (struct evd_outcome){.code = EVD_STAGE_COMPLETED, .detail = EVD_TEXT("This stage is already completed.")};
 }
 

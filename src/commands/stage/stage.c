@@ -4,6 +4,7 @@
 #include "commands/publication/definition.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/bulk_lock.h"
 
 enum { DEFAULT_TIMEOUT_MINUTES = 120, DEFAULT_GRACE_MINUTES = 120 };
 
@@ -112,6 +113,7 @@ static void create_derive(struct evd_call *call) {
     struct settings_change *change = call->state;
     struct evd_stage stage = {.base.id = change->settings.stage,
                               .name = request->name,
+                              .source = request->source,
                               .status = evd_name_of(EVD_STAGE_STATUS_ACTIVE),
                               .settings_seq = 1};
     EVD_INSERT_RECORD(call, stage, &stage);
@@ -191,7 +193,8 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     if (stage->settings_seq != request->base_version)
         return evd_stale_number(call, "settings", request->base_version, stage->settings_seq);
     if (change->clears_unknown_member) return evd_invalid(call, "/clear", EVD_ERROR_NOT_CLEARABLE);
-    struct evd_outcome outcome = refuse_bindings(call, change);
+    struct evd_outcome outcome = evd_bulk_lock_refuse_project(call);
+    if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
     return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
 }
 

@@ -91,6 +91,10 @@ void evd_identities_fetch(struct evd_identities *identities) {
     }
 }
 
+const struct evd_study_identity *evd_identities_get(const struct evd_identities *identities, evd_uuid id) {
+    return &((const struct evd_identity_entry *)evd_uuid_map_get(&identities->by_id, id))->record;
+}
+
 void evd_identities_load(const struct evd_identities *identities, struct evd_matcher *matcher) {
     for (const struct evd_identity_entry *entry = identities->entries; entry != NULL; entry = entry->next)
         evd_matcher_load(matcher, entry->record.base.id, entry->record.holders.items, entry->record.holders.count);

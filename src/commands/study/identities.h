@@ -27,6 +27,9 @@ void evd_identities_want_study(struct evd_identities *identities, const struct e
 /** Fetch what was requested, in at most two store calls. */
 void evd_identities_fetch(struct evd_identities *identities);
 
+/** A fetched identity as changed so far, with every holder listed. */
+const struct evd_study_identity *evd_identities_get(const struct evd_identities *identities, evd_uuid id);
+
 /** Load all fetched identities into a matcher. */
 void evd_identities_load(const struct evd_identities *identities, struct evd_matcher *matcher);
 

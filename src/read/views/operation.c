@@ -25,6 +25,7 @@ static struct evd_operation_progress progress_of(const struct evd_operation *ope
 
 struct evd_operation_view evd_operation_view_of(struct evd_call *call, const struct evd_operation *operation) {
     bool is_stalled = operation->finished_at == 0 && operation->stalls_at != 0 && call->now_ms >= operation->stalls_at;
+    if (operation->phase.value == EVD_PHASE_QUARANTINED) is_stalled = false;
     struct evd_operation_view view = {.id = operation->base.id,
                                       .kind = operation->kind,
                                       .status = operation->status,
@@ -56,17 +57,21 @@ struct evd_operation_view evd_operation_view_of(struct evd_call *call, const str
 
 struct get_operation {
     const struct evd_operation *operation;
+    const struct evd_open_operation *open;
 };
 
 static void get_read(struct evd_call *call) {
     struct get_operation *state = EVD_CALL_STATE(call, get_operation);
     EVD_WANT(call, OPERATION, call->ids.operation, &state->operation);
+    EVD_WANT(call, OPEN_OPERATION, call->ids.operation, &state->open);
     evd_reader_fetch(call);
 }
 
 static void get_derive(struct evd_call *call) {
     const struct evd_operation *operation = ((const struct get_operation *)call->state)->operation;
     struct evd_operation_view view = evd_operation_view_of(call, operation);
+    const struct evd_open_operation *open = ((const struct get_operation *)call->state)->open;
+    if (open != NULL) view.lease_expires_at = open->lease_expires_at;
     bool is_running = operation->status.value == EVD_OPERATION_RUNNING;
     call->progress = is_running ? EVD_PROGRESS_UNDER_WAY : EVD_PROGRESS_SETTLED;
     evd_call_receipt(call, &evd_type_operation_view, &view);

@@ -9,6 +9,8 @@ static struct evd_stage_view view_of(const struct evd_stage *stage, const struct
                                   .name = stage->name,
                                   .version = stage->base.version,
                                   .status = stage->status,
+                                  .source = stage->source,
+                                  .has_external_data = stage->has_external_data,
                                   .settings_seq = stage->settings_seq};
     if (settings == NULL) return view;
     view.form = settings->form;

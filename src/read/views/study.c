@@ -66,6 +66,11 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
                                   .metadata_version = study->metadata_seq};
     view.labels.items = study->labels.items;
     view.labels.count = study->labels.count;
+    view.bulk_lock = study->bulk_lock;
+    if (evd_view_sees_others(call)) {
+        view.external_decisions.items = study->external_decisions.items;
+        view.external_decisions.count = study->external_decisions.count;
+    }
     if (study->summary == NULL) return view;
     view.presence = evd_presence_of(call, study);
     view.screening.items = evd_screening_entries_of(call, study);

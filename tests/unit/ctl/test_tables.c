@@ -25,7 +25,7 @@ static bool is_sentence(const char *text) {
 /* One word or two. */
 static bool is_name(const char *name) {
     const char *space = strchr(name, ' ');
-    return name[strspn(name, "abcdefghijklmnopqrstuvwxyz ")] == '\0' &&
+    return name[strspn(name, "abcdefghijklmnopqrstuvwxyz- ")] == '\0' &&
            (space == NULL || strchr(space + 1, ' ') == NULL);
 }
 
@@ -148,9 +148,9 @@ START_TEST(the_manual_and_the_completion_know_every_verb_and_every_option) {
     const char *manual = made_by(evd_ctl_manual, &manual_arena);
     const char *completion = made_by(evd_ctl_completion, &completion_arena);
     for (size_t i = 0; i < evd_ctl_table_count; i++) {
-        char bold[100], quoted[100];
+        char bold[300], quoted[100];
         if (verb_at(i) == NULL) continue;
-        (void)snprintf(bold, sizeof bold, "\\fB%s\\fR", verb_at(i)->name);
+        (void)snprintf(bold, sizeof bold, "\\fB%s\\fR", escaped(verb_at(i)->name));
         (void)snprintf(quoted, sizeof quoted, "'%s') options=", verb_at(i)->name);
         ck_assert_msg(strstr(manual, bold) != NULL && strstr(completion, quoted) != NULL, "%s", verb_at(i)->name);
     }
@@ -192,7 +192,7 @@ static const struct {
     const char *offered;
 } completions[] = {
     {"evidencectl _", "key token project member form policy stage change definition operation fence profile conflict "
-                      "claim batch import export session history "
+                      "claim batch import export bulk-update session history "
                       "draft lock homes backup "
                       "restore verify indexes"},
     {"evidencectl fo", "form"},
