@@ -34,6 +34,7 @@ static int64_t first_exposed_seq(struct evd_call *call, evd_uuid session) {
 }
 
 static struct evd_name class_of(const struct evd_form_session_version *version, int64_t first_exposed) {
+    if (version->questioned) return evd_name_of(EVD_EXPOSURE_INFORMED);
     return evd_name_of(evd_exposure_class_of(version->seq, version->exposures_declared_so_far, first_exposed));
 }
 

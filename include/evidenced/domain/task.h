@@ -1,0 +1,58 @@
+/* Reconciliation tasks: their state, who may edit one, and their queue entries. Pure; all is decided from the study. */
+#ifndef EVIDENCED_DOMAIN_TASK_H
+#define EVIDENCED_DOMAIN_TASK_H
+
+#include "evidenced/domain/outcome.h"
+#include "evidenced/records/dictionary.h"
+
+enum { EVD_EDITOR_LEASE_MS = 15 * 60000 };
+
+/** The key of the task's queue entry and gold head. */
+evd_uuid evd_task_id(evd_uuid study, evd_uuid form);
+
+/** The stored task, or an empty one whose form is nil. */
+const struct evd_gold_task *evd_task_find(const struct evd_study *study, evd_uuid form);
+
+/** The task of a mutable study, added if need be. Valid until the next call for that study. */
+struct evd_gold_task *evd_task_change(struct evd_study *study, evd_uuid form, struct evd_arena *arena);
+
+/** Changes whenever a qualifying session does. Can be guessed from reviewer ids, so it is never shown. */
+evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form);
+
+enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form);
+
+/** True for open queries, requested reviews and open tasks, except an untouched task with a single candidate. */
+bool evd_task_blocks_completion(const struct evd_study *study, evd_uuid form);
+
+/** The person's entry among the form's reviewers, or an empty one whose version_seq is 0. */
+const struct evd_summary_member *evd_task_reviewer(const struct evd_study *study, evd_uuid form, evd_uuid person);
+
+/** Has the reviewer an unused request for an extra review, which admits them beyond the form's capacity? */
+bool evd_task_admits(const struct evd_study *study, evd_uuid form, evd_uuid reviewer);
+
+/** Reconcilers, administrators and query reviewers may read gold; a reviewer may once their session is completed. */
+bool evd_gold_is_visible(const struct evd_study *study, evd_uuid form, const struct evd_membership *membership);
+
+/** May `person` take the task? Refused (reviewedTheStudy, admission, notAssigned) or TaskHeld if not. */
+struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, evd_uuid form, evd_uuid person,
+                                          int64_t now_ms);
+
+/** Has the assignment (may be NULL) started, or time left? */
+bool evd_assignment_is_live(const struct evd_assignment *assignment, int64_t now_ms);
+
+/** Does somebody other than `person` have an unexpired lease? `claim` may be NULL. */
+bool evd_editor_claim_excludes(const struct evd_editor_claim *claim, evd_uuid person, int64_t now_ms);
+
+/** TaskHeld unless `person` has the claim (may be NULL) and declares its generation. */
+struct evd_outcome evd_editor_claim_check(const struct evd_editor_claim *claim, int64_t generation, evd_uuid person,
+                                          int64_t declared);
+
+struct evd_editor_claim *evd_editor_claim_new(evd_uuid person, int64_t now_ms, struct evd_arena *arena);
+
+/** The queue entry; NULL when the task belongs in no queue. */
+struct evd_task_entry *evd_task_entry_of(const struct evd_study *study, evd_uuid form, struct evd_arena *arena);
+
+/** Either may be NULL. */
+bool evd_task_entry_matches(const struct evd_task_entry *stored, const struct evd_task_entry *derived);
+
+#endif

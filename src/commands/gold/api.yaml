@@ -1,0 +1,299 @@
+tags:
+  Reconciliation: Tasks, the blinded comparison, gold and queries.
+
+capabilities:
+  resolveQueries: "Needs the role `admin`, `reconciler` or `queryReviewer`."
+
+parameters:
+  concern: The query's id.
+
+queries:
+  gold: Export the current gold of each study instead of the reviewers' answers.
+  goldId: An earlier snapshot. The default is the current one.
+  queryState: Only queries in this state. The default is `open`.
+
+operations:
+  ListTasks:
+    tag: Reconciliation
+    summary: List a form's open tasks
+    description: |
+      In the order in which NextTask offers them.
+    response: {items: [{studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}], next: null}
+  ListOwnTasks:
+    tag: Reconciliation
+    summary: List my tasks
+    description: |
+      Unfinished tasks that are assigned to the caller or claimed by them.
+    response: {items: [{studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}], next: null}
+  NextTask:
+    tag: Reconciliation
+    summary: Start the next task
+    description: |
+      As StartTask, on the caller's own open task or else a free one. Skips tasks that await a review.
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}}
+  StartTask:
+    tag: Reconciliation
+    summary: Take or renew a task's editor claim
+    description: |
+      A new claim pins the current candidates and raises the generation. The lease lasts 15 minutes.
+    request: {}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}}
+  ReleaseTask:
+    tag: Reconciliation
+    summary: Release a task
+    description: |
+      Ends the claim and the assignment. Saved work and drafts stay. For the holder or an administrator.
+    request: {generation: 1}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 2, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}}
+  AssignTask:
+    tag: Reconciliation
+    summary: Assign a task
+    description: |
+      The assignment expires, after one warning, unless the assignee autosaves or saves.
+    request: {assigneeId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, assignment: {assigneeId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, expiresAt: "2026-03-08T09:00:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}}
+  GetComparison:
+    tag: Reconciliation
+    summary: Compare a task's candidates
+    description: |
+      The editor sees the pinned candidates, others the current ones. Applies the pairs of the caller's draft, or else of the last Save.
+    response: {task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, inputsChanged: false, formVersion: 1, candidates: 2, rows: [{question: participants, agreed: false, values: [{candidate: A, value: 120}, {candidate: B, value: 102}]}], draftEtag: 0}
+  PutReconciliationDraft:
+    tag: Reconciliation
+    summary: Autosave my resolution
+    description: |
+      Stored without validation, even after the claim is lost. Safe to repeat.
+    request: {generation: 1, draftEtag: 0, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
+    response: {draftEtag: 1, claimHeld: true}
+  SaveReconciliation:
+    tag: Reconciliation
+    summary: Save a resolution
+    description: |
+      Appends a version and empties the caller's draft. Differences may remain.
+    request: {generation: 1, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, baseGold: null, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, openQueries: 0, reviewRequested: false}}
+  CompleteReconciliation:
+    tag: Reconciliation
+    summary: Publish gold
+    description: |
+      Saves the resolution, validates the whole result, publishes it and ends the claim.
+    request: {generation: 1, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, baseGold: null, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: reconciled, generation: 2, goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, openQueries: 0, reviewRequested: false}}
+  ApproveUnanimous:
+    tag: Reconciliation
+    summary: Approve studies without differences
+    description: |
+      Publishes gold for open tasks that nobody works on and whose candidates all agree. Counts are in the operation's `result.approval`.
+    request: {dryRun: false}
+    response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: goldApproval, status: running, phase: sweeping, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+  GetGold:
+    tag: Reconciliation
+    summary: Read a study's gold
+    description: |
+      For administrators, reconcilers, query reviewers, and reviewers who have completed this form on this study.
+    response: {goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, previousId: null, formVersion: 1, publishedBy: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, publishedAt: "2026-03-01T09:10:00.000Z", completedAnyway: false, outdated: false, openQueries: 0, answers: [{question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}]}
+  RequestReview:
+    tag: Reconciliation
+    summary: Request a review
+    description: |
+      Admits one more reviewer beyond the form's capacity, or asks a candidate's author to look again. Replaces an earlier request.
+    request: {generation: 1, candidate: B, message: Please check table 2.}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: true}}
+  ListRequestedReviews:
+    tag: Reconciliation
+    summary: List the reviews requested of me
+    description: |
+      A request ends when the reviewer completes or withdraws, or gold is published.
+    response: {items: [{studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, message: Please check table 2.}], next: null}
+  RaiseQuery:
+    tag: Reconciliation
+    summary: Query a gold answer
+    description: |
+      For anybody who may read that gold. A superseded revision is StaleBase.
+    request: {revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, message: Table 2 says 118.}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", query: {id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, target: {question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}, state: open, message: Table 2 says 118., generation: 0}}
+  ListQueries:
+    tag: Reconciliation
+    summary: List a form's queries
+    description: |
+      Oldest first. Those who cannot resolve queries see their own.
+    response: {items: [{id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, target: {question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}, state: open, message: Table 2 says 118., generation: 0}], next: null}
+  ClaimQuery:
+    tag: Reconciliation
+    summary: Take or renew a query's editor claim
+    description: |
+      The lease lasts 15 minutes.
+    request: {}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", query: {id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, target: {question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}, state: open, message: Table 2 says 118., generation: 1}}
+  ResolveQuery:
+    tag: Reconciliation
+    summary: Resolve a query
+    description: |
+      Accepting it reopens the task, so that a reconciler can publish a correction.
+    request: {generation: 1, accept: true, reply: Agreed.}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", query: {id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, target: {question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}, state: accepted, message: Table 2 says 118., generation: 1}}
+
+members:
+  approval: What a bulk approval did; in a dry run, what it would do.
+  assigneeId: The reconciler for whom the task is reserved.
+  candidate: A candidate's label in the comparison, such as `A`.
+  goldId: The gold snapshot.
+  inputEtag: Identifies the candidates that the comparison shows.
+  openQueries: The number of open queries.
+  origin: How a gold answer came about.
+  resolution: All of the reconciler's decisions so far.
+
+enums:
+  task_state: "`waiting`: too few qualifying sessions. `open`: needs a reconciler. `reconciled`: gold is up to date."
+  gold_origin: "`singleReviewer`: the only candidate's value. `unanimous`: every candidate's value. `reconciled`: the reconciler's choice."
+  query_state: "`accepted` and `rejected` are set by ResolveQuery. `addressed`: newer gold changed or removed the value."
+
+types:
+  editor_claim:
+    description: The exclusive right to edit.
+    members:
+      editorId: "Who holds it."
+      leaseExpiresAt: "After this, somebody else may take it."
+  assignment:
+    description: Reserves a task.
+    members:
+      expiresAt: "Left out once it is started."
+      warnAt: "When the assignee will be warned."
+  instance_pair:
+    description: Treats one unit instance as another.
+    members:
+      instance: "Its id in the comparison."
+      sameAs: "The id of another candidate's instance."
+      candidate: "Only for this candidate; the default is all."
+  resolution:
+    description: Decisions laid over the agreed answers.
+    members:
+      answers: "Chosen values. Set `baseRevision` to null."
+      withdrawn: "Answers to leave out, with everything below them."
+      pairs: "Instances that the reviewers named differently."
+  approval_counts:
+    description: The open tasks that a bulk approval examined.
+    members:
+      approved: "Published as gold."
+      differing: "Need a reconciler."
+      skipped: "Being worked on, queried, locked, unreadable or in a completed stage."
+  task_view:
+    description: The reconciliation of one study's form.
+    members:
+      state: "What it needs."
+      generation: "The generation of the editor claim."
+      claim: "Who is editing it."
+      assignment: "Whom it is reserved for."
+      versionId: "The last Save or Complete."
+      reviewRequested: "A requested review is outstanding."
+  task_page:
+    description: A page of tasks.
+  requested_review_view:
+    description: A review that a reconciler requested.
+    members:
+      message: "From the reconciler."
+  requested_review_page:
+    description: A page of requested reviews.
+  candidate_answer:
+    description: One candidate's answer.
+  comparison_row:
+    description: One question at one path.
+    members:
+      agreed: "Every candidate gave the same value."
+      values: "Of the candidates that answered."
+  comparison_view:
+    description: A task's candidates, without their authors.
+    members:
+      task: "The task."
+      inputsChanged: "The candidates changed after they were pinned. Start again to see them."
+      candidates: "How many there are."
+      rows: "By path, then in the form's order."
+      saved: "The last saved resolution."
+      draft: "The caller's autosave."
+      draftBaseVersion: "The version that the draft is based on."
+      draftEtag: "The etag of the caller's draft; 0 before the first."
+  gold_answer:
+    description: An accepted answer.
+    members:
+      queried: "It has an open query."
+  gold_view:
+    description: A gold snapshot.
+    members:
+      previousId: "The snapshot that it replaced."
+      publishedBy: "Who completed or approved it."
+      publishedAt: "When."
+      completedAnyway: "Its candidates had already changed."
+      outdated: "It was replaced, or the task has reopened."
+      answers: "All accepted answers."
+  query_view:
+    description: A query on a gold answer.
+    members:
+      target: "The revision that the raiser saw."
+      state: "What became of it."
+      message: "The concern."
+      generation: "The generation of the editor claim."
+      claim: "Who is resolving it."
+      reply: "The reason for the resolution."
+  query_page:
+    description: A page of queries.
+  editor_claim_request:
+    description: Takes or renews a claim.
+    members:
+      generation: "Renew the claim of this generation. Leave it out for a new claim."
+  release_task_request:
+    description: Releases a task.
+    members:
+      generation: "The generation of the editor claim."
+  assign_task_request:
+    description: Assigns a task.
+    members:
+      expiresInMinutes: "The default is 7 days."
+  request_review_request:
+    description: Names a reviewer or a candidate.
+    members:
+      generation: "The generation of the editor claim."
+      reviewerId: "A reviewer who has not worked on the study's form."
+      message: "For the reviewer."
+  reconciliation_draft_request:
+    description: An autosave.
+    members:
+      generation: "The generation of the editor claim."
+      draftEtag: "The etag of the caller's draft; 0 before the first."
+      baseVersion: "The task's `versionId` as the reconciler saw it."
+  reconciliation_draft_receipt:
+    description: A stored autosave.
+    members:
+      draftEtag: "The etag of the caller's draft; 0 before the first."
+      claimHeld: "False when the caller must start the task again before saving."
+  reconcile_request:
+    description: A resolution with the bases that the reconciler saw.
+    members:
+      generation: "The generation of the editor claim."
+      draftEtag: "The etag of the caller's draft; 0 before the first."
+      baseVersion: "The task's `versionId` as the reconciler saw it."
+      baseGold: "The task's `goldId`."
+      completeAnyway: "Publish from the pinned candidates even if they have changed."
+  task_receipt:
+    description: The task after the command.
+    members:
+      task: "Null when NextTask found none."
+      draftEtag: "The etag of the caller's draft; 0 before the first."
+  approve_unanimous_request:
+    description: Starts a bulk approval.
+    members:
+      dryRun: "Count without publishing."
+  raise_query_request:
+    description: A new query.
+    members:
+      revision: "The gold answer's revision."
+      message: "The concern."
+  resolve_query_request:
+    description: A query's resolution.
+    members:
+      generation: "The generation of the editor claim."
+      accept: "Whether the gold answer needs a correction."
+      reply: "The reason."
+  query_receipt:
+    description: The query after the command.
+    members:
+      query: "The query."

@@ -1,0 +1,124 @@
+/* Bulk approval: one pass over a form's open tasks that publishes those without a difference. */
+#include "commands/gold/gold.h"
+#include "commands/publication/definition.h"
+
+enum { BATCH = 32, BATCH_ANSWERS = 1000 };
+_Static_assert((EVD_LIMIT_PINS + BATCH_ANSWERS) * 2 + BATCH * 200 <= EVD_LIMIT_WRITES, "a batch fits one commit");
+
+struct batch {
+    const struct evd_study *studies[BATCH];
+    struct evd_task_reads reads[BATCH];
+    struct evd_gold_publication *publications[BATCH]; /* NULL: not approved */
+    struct evd_comparison comparison;                 /* of the latest study */
+    size_t answers, differing;
+    struct evd_outcome outcome;
+};
+
+/* Approval never overrides a reconciler's work or an accepted query. */
+static bool is_unattended(const struct evd_call *call, const struct evd_task_reads *read) {
+    const struct evd_gold_task *task = read->task;
+    return read->outcome.code == EVD_OK && read->study->bulk_lock == NULL &&
+           evd_task_state_of(read->study, task->form) == EVD_TASK_OPEN &&
+           !evd_editor_claim_excludes(task->claim, evd_uuid_nil(), call->now_ms) &&
+           !evd_assignment_is_live(task->assignment, call->now_ms) && task->review == NULL &&
+           task->queries.count == 0 && evd_uuid_is_nil(task->saved) &&
+           evd_uuid_is_nil(task->gold) == evd_uuid_is_nil(task->settled_for);
+}
+
+static struct evd_gold_publication *prepare(struct evd_call *call, struct evd_phase_step *step,
+                                            const struct evd_task_reads *read) {
+    struct batch *batch = step->reads;
+    struct evd_comparison *comparison = &batch->comparison;
+    struct evd_uuids inputs = evd_task_inputs_read(call, read->study, read->task->form);
+    struct evd_errors errors;
+    if (inputs.count == 0 || evd_candidates_read(call, inputs, comparison).code != EVD_OK) {
+        batch->answers = BATCH_ANSWERS; /* how much was read is unknown */
+        return NULL;
+    }
+    evd_errors_init(&errors, evd_call_arena(call));
+    evd_compare(comparison, NULL, &errors);
+    struct evd_gold_answers gold = evd_resolve(comparison, NULL, true, &errors);
+    batch->answers += comparison->row_count;
+    batch->differing += errors.total > 0;
+    if (errors.total > 0) return NULL;
+    return evd_gold_read(call, read, gold,
+                         (struct evd_gold_snapshot){.inputs = inputs,
+                                                    .form_version = evd_definition_version(comparison->definition)->seq,
+                                                    .published_by = step->operation->requested_by});
+}
+
+static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_value form = {.kind = EVD_VALUE_UUID,
+                                   .uuid = ((const struct evd_gold_approval *)step->state)->form};
+    struct batch *batch = EVD_PHASE_READS(call, step, batch);
+    evd_sweep_read(call, step,
+                   (struct evd_scan){.index = EVD_INDEX_open_tasks, .equal = &form, .equal_count = 1, .limit = BATCH});
+    for (size_t i = 0; i < step->count; i++)
+        EVD_WANT(call, STUDY, ((const struct evd_task_entry *)step->records[i])->study, &batch->studies[i]);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    for (size_t i = 0; i < step->count; i++) {
+        const struct evd_definition *earlier = batch->comparison.definition;
+        batch->reads[i] = evd_task_read_of(call, workflow, batch->studies[i], form.uuid);
+        if (evd_outcome_entry_of(batch->reads[i].outcome.code)->retryable) batch->outcome = batch->reads[i].outcome;
+        if (is_unattended(call, &batch->reads[i])) batch->publications[i] = prepare(call, step, &batch->reads[i]);
+        /* The reader lends an attempt only a few definitions. */
+        if (batch->answers >= BATCH_ANSWERS || (earlier != NULL && earlier != batch->comparison.definition))
+            step->count = i + 1;
+    }
+}
+
+static struct evd_outcome batch_refuse(struct evd_call *call, struct evd_phase_step *step) {
+    (void)call;
+    return ((const struct batch *)step->reads)->outcome;
+}
+
+static bool batch_derive(struct evd_call *call, struct evd_phase_step *step) {
+    const struct batch *batch = step->reads;
+    struct evd_approval_counts *counts = step->operation->result->approval =
+        EVD_CHANGE(call, approval_counts, step->operation->result->approval);
+    size_t approved = 0;
+    for (size_t i = 0; i < step->count; i++) {
+        approved += batch->publications[i] != NULL;
+        if (batch->publications[i] == NULL || step->operation->dry_run) continue;
+        evd_gold_write(call, &batch->reads[i], batch->publications[i]);
+        evd_study_update_write(call, batch->reads[i].update);
+    }
+    counts->approved += (int64_t)approved;
+    counts->differing += (int64_t)batch->differing;
+    counts->skipped += (int64_t)(step->count - approved - batch->differing);
+    return evd_sweep_advance(call, step, 0, 0);
+}
+
+const struct evd_operation_plan evd_plan_gold_approval = {
+    .kind = EVD_OPERATION_GOLD_APPROVAL,
+    .state = &evd_type_gold_approval,
+    .needs = EVD_CAN_ADMINISTER,
+    .phases = EVD_PHASES({EVD_PHASE_SWEEPING, true, batch_read, batch_refuse, batch_derive}),
+};
+
+static void approve_read(struct evd_call *call) {
+    EVD_WANT(call, FORM, call->ids.form, &call->state);
+}
+
+static struct evd_outcome approve_refuse(struct evd_call *call) {
+    return evd_outcome_of(call->state == NULL ? EVD_NOT_FOUND : EVD_OK);
+}
+
+static void approve_derive(struct evd_call *call) {
+    const struct evd_approve_unanimous_request *request = call->request;
+    const struct evd_gold_approval state = {.form = call->ids.form};
+    struct evd_operation_start start = {.state = &state,
+                                        .dry_run = request->dry_run,
+                                        .result = EVD_NEW(evd_call_arena(call), struct evd_operation_result)};
+    start.result->approval = EVD_NEW(evd_call_arena(call), struct evd_approval_counts);
+    evd_receipt_of_operation(call, evd_operation_begin(call, &evd_plan_gold_approval, start));
+}
+
+const struct evd_command evd_command_approve_unanimous = {
+    EVD_DEFINITION_COMMAND("ApproveUnanimous", "/forms/{form}/tasks/approve", approve_unanimous_request,
+                           operation_view),
+    .commit = EVD_COMMIT_OPERATION,
+    .read = approve_read,
+    .refuse = approve_refuse,
+    .derive = approve_derive,
+};

@@ -1,0 +1,61 @@
+/* What the reconciliation commands share. Each writes its Study, so it conflicts with a candidate's Save. */
+#ifndef EVIDENCED_SRC_COMMANDS_GOLD_H
+#define EVIDENCED_SRC_COMMANDS_GOLD_H
+
+#include "commands/claim/claim.h"
+#include "evidenced/effects/notice.h"
+#include "evidenced/read/gold.h"
+
+#define EVD_TASK_COMMAND(command_name, tail, capability, request_type, receipt_type)                                   \
+    .name = (command_name), .method = EVD_COMMAND_POST, .path = EVD_TASK_PATH tail, .needs = (capability),             \
+    .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_STUDY, .lanes = evd_lane_of_study,                                   \
+    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = &evd_type_##request_type,                             \
+    .answer = &evd_type_##receipt_type
+
+#define EVD_TASK_OUTCOMES(...)                                                                                         \
+    EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_STEP_LOCKED, EVD_PUBLICATION_IN_PROGRESS, __VA_ARGS__)
+
+struct evd_task_reads {
+    struct evd_outcome outcome;      /* NotFound, or why the form's stages do not allow work on the study */
+    struct evd_study_update *update; /* this and the rest are NULL after NotFound */
+    struct evd_study *study;
+    struct evd_gold_task *task; /* mutable, part of `study` */
+};
+
+/** Read the task that the path names. Also fetches whatever was named before. */
+struct evd_task_reads evd_task_read(struct evd_call *call);
+
+/** The same for a study that was read (may be NULL). */
+struct evd_task_reads evd_task_read_of(struct evd_call *call, const struct evd_workflow *workflow,
+                                       const struct evd_study *study, evd_uuid form);
+
+/** read->outcome, or else a refusal unless the caller holds the editor claim of that generation. */
+struct evd_outcome evd_task_refuse_unclaimed(const struct evd_call *call, const struct evd_task_reads *read,
+                                             int64_t generation);
+
+/** The editor did some work: renew the lease and mark their assignment started. */
+void evd_task_touch(struct evd_call *call, struct evd_gold_task *task);
+
+/** Write the study and render a task receipt. draft_etag: 0 for none. */
+void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag);
+
+#define EVD_TASK_NOTICE(notice_kind, study_id, form_id)                                                                \
+    ((struct evd_notice){.kind = EVD_NOTICE_##notice_kind, .subject = (form_id), .study = (study_id)})
+
+/** For evd_study_update_write, before the Study is written: queue entries, returned reviews and their notices. */
+void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update);
+
+struct evd_gold_publication;
+
+/** Read what publishing these valid answers needs. `snapshot` gives inputs, form version, publisher and flags. */
+struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
+                                           struct evd_gold_answers gold, struct evd_gold_snapshot snapshot);
+
+/** Write the snapshot, close the queries whose targets it changes, and settle the task. The caller writes the Study. */
+void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read, struct evd_gold_publication *publication);
+
+/** Store a changed copy of an open query as closed, and take it off the task. */
+void evd_query_close(struct evd_call *call, struct evd_gold_task *task, struct evd_gold_query *query,
+                     enum evd_query_state state);
+
+#endif

@@ -1,0 +1,142 @@
+/* Maintaining the task queues: on every study write, for older studies, and when assignments fall due. */
+#include "commands/gold/gold.h"
+#include "evidenced/operation/job.h"
+
+enum { BACKFILL_BATCH = 200, EXPIRY_BATCH = 32 };
+
+static void notice_changes(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
+    const struct evd_gold_task *task = evd_task_find(update->study, form);
+    evd_uuid study = update->study->base.id;
+    if (task->claim != NULL &&
+        !evd_uuid_equal(evd_task_fingerprint(update->before, form), evd_task_fingerprint(update->study, form)))
+        evd_notify(call, EVD_TASK_NOTICE(INPUTS_CHANGED, study, form), task->claim->editor);
+    if (task->review == NULL) return;
+    const struct evd_summary_member *member = evd_task_reviewer(update->study, form, task->review->reviewer);
+    if (member->version_seq == task->review->base_seq || member->state.value == EVD_SESSION_SAVED_INCOMPLETE) return;
+    evd_notify(call, EVD_TASK_NOTICE(REVIEW_RETURNED, study, form), task->review->requested_by);
+    evd_task_change(update->study, form, evd_call_arena(call))->review = NULL;
+}
+
+static const struct evd_task_entry *stored_entry(const struct evd_study_update *update, evd_uuid form) {
+    const struct evd_form_summary *before = evd_summary_find(update->before->summary, form);
+    return before == NULL ? NULL : update->task_entries[before - update->before->summary->forms.items];
+}
+
+void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update) {
+    const struct evd_canonical_summary *summary = evd_summary_of(update->study);
+    for (size_t i = 0; update->workflow->count > 0 && i < summary->forms.count; i++) {
+        evd_uuid form = summary->forms.items[i].form;
+        notice_changes(call, update, form);
+        const struct evd_task_entry *stored = stored_entry(update, form);
+        struct evd_task_entry *entry = evd_task_entry_of(update->study, form, evd_call_arena(call));
+        if (evd_task_entry_matches(stored, entry)) continue;
+        if (entry == NULL) {
+            EVD_DELETE_RECORD(call, task_entry, stored);
+            continue;
+        }
+        if (stored != NULL) entry->base = stored->base;
+        EVD_PUT_RECORD(call, task_entry, entry);
+    }
+}
+
+/* The backfill does not write studies. A race can leave an entry for a task that is not open; Next checks the study. */
+
+struct backfill {
+    struct evd_task_backfill progress;
+    const struct evd_study *const *studies;
+    size_t count;
+};
+
+static void backfill_read(struct evd_call *call) {
+    struct backfill *state = EVD_CALL_STATE(call, backfill);
+    const struct evd_task_backfill *stored;
+    EVD_WANT(call, TASK_BACKFILL, call->ids.project, &stored);
+    evd_reader_fetch(call);
+    state->progress = stored != NULL ? *stored : (struct evd_task_backfill){.base.id = call->ids.project};
+    const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = state->progress.after_key};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_studies, .after = &after, .after_id = state->progress.after_study, .limit = BACKFILL_BATCH};
+    if (!state->progress.is_done) evd_reader_scan(call, &scan, &state->studies, &state->count);
+}
+
+static void backfill_derive(struct evd_call *call) {
+    struct backfill *state = call->state;
+    evd_job_run_of(call)->again = state->count == BACKFILL_BATCH;
+    if (state->progress.is_done) return;
+    for (size_t i = 0; i < state->count; i++) {
+        const struct evd_canonical_summary *summary = evd_summary_of(state->studies[i]);
+        for (size_t at = 0; summary->tasks.count == 0 && at < summary->forms.count; at++) {
+            struct evd_task_entry *entry =
+                evd_task_entry_of(state->studies[i], summary->forms.items[at].form, evd_call_arena(call));
+            if (entry != NULL) EVD_INSERT_ONCE(call, task_entry, entry);
+        }
+        state->progress.after_key = state->studies[i]->random_key;
+        state->progress.after_study = state->studies[i]->base.id;
+    }
+    state->progress.is_done = state->count < BACKFILL_BATCH;
+    EVD_PUT_RECORD(call, task_backfill, &state->progress);
+}
+
+static const struct evd_command backfill_tasks = {EVD_JOB_COMMAND("BackfillTasks"), .read = backfill_read,
+                                                  .derive = backfill_derive};
+const struct evd_job evd_job_backfill_tasks = {.command = &backfill_tasks, .per_project = true};
+
+/* Assignments: one warning, then expiry. The Study write makes both conflict with a start. */
+
+struct due {
+    const struct evd_study *studies[EXPIRY_BATCH];
+    struct evd_study_update *updates;
+    size_t count;
+};
+
+static void due_read(struct evd_call *call) {
+    struct due *state = EVD_CALL_STATE(call, due);
+    const struct evd_task_entry *const *entries;
+    const struct evd_study *found[EXPIRY_BATCH] = {NULL};
+    size_t count;
+    evd_reader_fetch(call);
+    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_due_assignments, .limit = EXPIRY_BATCH}, &entries,
+                    &count);
+    for (size_t i = 0; i < count && entries[i]->due_at <= call->now_ms; i++)
+        EVD_WANT(call, STUDY, entries[i]->study, &found[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        size_t first = 0;
+        while (found[first] != found[i])
+            first++;
+        if (first == i && found[i] != NULL && found[i]->bulk_lock == NULL) state->studies[state->count++] = found[i];
+    }
+    if (state->count > 0)
+        state->updates = evd_study_updates_read(call, evd_workflow_read(call), state->studies, state->count);
+}
+
+static void warn_or_expire(struct evd_call *call, struct evd_study *study, struct evd_gold_task *task) {
+    if (task->assignment == NULL) return;
+    if (!evd_assignment_is_live(task->assignment, call->now_ms)) {
+        evd_notify(call, EVD_TASK_NOTICE(ASSIGNMENT_EXPIRED, study->base.id, task->form), task->assignment->assignee);
+        task->assignment = NULL;
+    } else if (task->assignment->warn_at != 0 && task->assignment->warn_at <= call->now_ms) {
+        evd_notify(call, EVD_TASK_NOTICE(ASSIGNMENT_EXPIRING, study->base.id, task->form), task->assignment->assignee);
+        task->assignment = EVD_CHANGE(call, assignment, task->assignment);
+        task->assignment->warn_at = 0;
+    }
+}
+
+static void due_derive(struct evd_call *call) {
+    const struct due *state = call->state;
+    for (size_t i = 0; i < state->count; i++) {
+        const struct evd_canonical_summary *stored = evd_summary_of(state->studies[i]);
+        struct evd_study *study = state->updates[i].study;
+        for (size_t at = 0; at < stored->tasks.count; at++)
+            warn_or_expire(call, study, evd_task_change(study, stored->tasks.items[at].form, evd_call_arena(call)));
+        study->maintenance_sequence++;
+        evd_study_update_write(call, &state->updates[i]);
+    }
+    call->receipt = EVD_TEXT("{}");
+    evd_job_run_of(call)->again = state->count > 0;
+}
+
+static const struct evd_command expire_assignments = {EVD_JOB_COMMAND("ExpireAssignments"), .read = due_read,
+                                                      .derive = due_derive};
+const struct evd_job evd_job_expire_assignments = {
+    .command = &expire_assignments, .period_ms = EVD_MINUTE_MS, .per_project = true};

@@ -1,0 +1,178 @@
+/* A reconciler's autosave, Save and Complete. Each carries the whole resolution. */
+#include "commands/draft/draft.h"
+#include "commands/gold/gold.h"
+#include "evidenced/commands/table.h"
+#include "evidenced/records/bson.h"
+
+struct reconciling {
+    struct evd_task_reads read;
+    struct evd_reconciliation_draft *draft; /* mutable; version 0 when none is stored */
+    struct evd_comparison comparison;
+    struct evd_errors errors;
+    evd_uuid current_etag, version;
+    struct evd_outcome outcome;
+    struct evd_gold_publication *publication; /* NULL for a Save */
+};
+
+static void draft_read(struct evd_call *call) {
+    struct reconciling *state = EVD_CALL_STATE(call, reconciling);
+    const struct evd_reconciliation_draft *stored, fresh = {.base.id = evd_reconciliation_draft_id(call)};
+    EVD_WANT(call, RECONCILIATION_DRAFT, fresh.base.id, &stored);
+    state->read = evd_task_read(call);
+    state->draft = EVD_CHANGE(call, reconciliation_draft, stored == NULL ? &fresh : stored);
+}
+
+/* Autosave. The draft is personal, so it is stored even after the claim is lost. */
+
+static bool is_repeated(struct evd_call *call, const struct evd_reconciliation_draft *draft) {
+    const struct evd_reconciliation_draft_request *request = call->request;
+    if (draft->resolution == NULL || draft->base.version != request->draft_etag + 1) return false;
+    struct evd_image stored = evd_bson_encode(&evd_type_resolution, draft->resolution, evd_call_arena(call));
+    struct evd_image sent = evd_bson_encode(&evd_type_resolution, request->resolution, evd_call_arena(call));
+    return stored.size_bytes == sent.size_bytes && memcmp(stored.bson, sent.bson, sent.size_bytes) == 0;
+}
+
+static struct evd_outcome draft_refuse(struct evd_call *call) {
+    const struct evd_reconciliation_draft_request *request = call->request;
+    const struct reconciling *state = call->state;
+    struct evd_draft_content content = evd_resolution_content(request->resolution);
+    if (state->read.task == NULL || state->read.task->generation == 0) return evd_outcome_of(EVD_NOT_FOUND);
+    if (request->draft_etag != state->draft->base.version && !is_repeated(call, state->draft))
+        return evd_stale_number(call, "draft", request->draft_etag, state->draft->base.version);
+    return evd_draft_refuse_size(call, &content);
+}
+
+static void draft_derive(struct evd_call *call) {
+    const struct evd_reconciliation_draft_request *request = call->request;
+    const struct reconciling *state = call->state;
+    struct evd_gold_task *task = state->read.task;
+    struct evd_reconciliation_draft_receipt receipt = {
+        .draft_etag = request->draft_etag + 1,
+        .claim_held =
+            evd_editor_claim_check(task->claim, task->generation, call->caller, request->generation).code == EVD_OK};
+    evd_call_receipt(call, &evd_type_reconciliation_draft_receipt, &receipt);
+    if (is_repeated(call, state->draft)) return;
+    state->draft->resolution = request->resolution;
+    state->draft->base_version = request->base_version;
+    EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
+    if (!receipt.claim_held || state->read.study->bulk_lock != NULL) return;
+    bool starts = task->assignment != NULL && task->assignment->expires_at != 0;
+    if (!starts && task->claim->expires_at - call->now_ms > EVD_EDITOR_LEASE_MS / 2) return;
+    evd_task_touch(call, task);
+    state->read.study->maintenance_sequence++;
+    evd_study_update_write(call, state->read.update);
+}
+
+const struct evd_command evd_command_put_reconciliation_draft = {
+    .name = "PutReconciliationDraft",
+    .method = EVD_COMMAND_PUT,
+    .path = EVD_TASK_PATH "/task/draft",
+    .needs = EVD_CAN_SEE_OTHERS,
+    .commit = EVD_COMMIT_SWAP,
+    .scope = EVD_WRITES_CLAIMS,
+    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
+    .request = &evd_type_reconciliation_draft_request,
+    .answer = &evd_type_reconciliation_draft_receipt,
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = draft_read,
+    .refuse = draft_refuse,
+    .derive = draft_derive,
+};
+
+/* Save and Complete. */
+
+static bool completes(const struct evd_call *call) {
+    return call->command == &evd_command_complete_reconciliation;
+}
+
+/* StaleBase with the reason `goldChanged` or `inputsChanged`. */
+static struct evd_outcome changed(struct evd_call *call, const char *base, evd_uuid declared, evd_uuid current) {
+    struct evd_outcome outcome = evd_stale_id(call, base, declared, current);
+    outcome.members = evd_text_print(evd_call_arena(call), EVD_TEXT_FMT ",\"reason\":\"%sChanged\"",
+                                     EVD_TEXT_ARG(outcome.members), base);
+    return outcome;
+}
+
+static struct evd_outcome refuse_bases(struct evd_call *call, const struct reconciling *state) {
+    const struct evd_reconcile_request *request = call->request;
+    const struct evd_gold_task *task = state->read.task;
+    struct evd_outcome claim = evd_task_refuse_unclaimed(call, &state->read, request->generation);
+    bool needs_current = completes(call) && !request->complete_anyway;
+    if (!evd_uuid_equal(request->base_gold, task->gold)) return changed(call, "gold", request->base_gold, task->gold);
+    if (claim.code != EVD_OK) return claim;
+    if (!evd_uuid_equal(request->inputs, evd_input_etag(task->inputs)) ||
+        (needs_current && !evd_uuid_equal(request->inputs, state->current_etag)))
+        return changed(call, "inputs", request->inputs, state->current_etag);
+    if (!evd_uuid_equal(request->base_version, task->saved))
+        return evd_stale_id(call, "task", request->base_version, task->saved);
+    if (state->draft->resolution != NULL && request->draft_etag != state->draft->base.version)
+        return evd_stale_number(call, "draft", request->draft_etag, state->draft->base.version);
+    return evd_outcome_of(task->inputs.count == 0 ? EVD_STORE_IS_CORRUPT : EVD_OK);
+}
+
+/* Which answer heads to read follows from the validated result, so the checks run between the reads. */
+static struct evd_outcome prepare(struct evd_call *call, struct reconciling *state) {
+    const struct evd_reconcile_request *request = call->request;
+    if (state->read.outcome.code != EVD_OK) return state->read.outcome;
+    state->current_etag = evd_input_etag(evd_task_inputs_read(call, state->read.study, call->ids.form));
+    state->version =
+        evd_made_id("reconciliationVersion", evd_task_id(call->ids.study, call->ids.form), call->command_id, 0);
+    struct evd_outcome outcome = refuse_bases(call, state);
+    if (outcome.code == EVD_OK) outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
+    if (outcome.code != EVD_OK) return outcome;
+    evd_errors_init(&state->errors, evd_call_arena(call));
+    evd_compare(&state->comparison, request->resolution, &state->errors);
+    struct evd_gold_answers gold =
+        evd_resolve(&state->comparison, request->resolution, completes(call), &state->errors);
+    if (gold.count > EVD_LIMIT_PINS) return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PINS, "gold answers");
+    if (state->errors.total == 0 && completes(call))
+        state->publication = evd_gold_read(
+            call, &state->read, gold,
+            (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
+                                       .saved = state->version,
+                                       .form_version = evd_definition_version(state->comparison.definition)->seq,
+                                       .published_by = call->caller,
+                                       .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
+    return evd_errors_outcome(&state->errors);
+}
+
+static void save_read(struct evd_call *call) {
+    draft_read(call);
+    struct reconciling *state = call->state;
+    state->outcome = prepare(call, state);
+}
+
+static struct evd_outcome save_refuse(struct evd_call *call) {
+    return ((const struct reconciling *)call->state)->outcome;
+}
+
+static void save_derive(struct evd_call *call) {
+    const struct evd_reconcile_request *request = call->request;
+    const struct reconciling *state = call->state;
+    struct evd_gold_task *task = state->read.task;
+    struct evd_reconciliation_version version = {.base.id = state->version,
+                                                 .study = call->ids.study,
+                                                 .form = call->ids.form,
+                                                 .author = call->caller,
+                                                 .previous = task->saved,
+                                                 .inputs = task->inputs,
+                                                 .resolution = request->resolution,
+                                                 .saved_at = call->now_ms};
+    EVD_INSERT_RECORD(call, reconciliation_version, &version);
+    task->saved = state->draft->base_version = state->version;
+    task->settled_for = evd_uuid_nil();
+    state->draft->resolution = NULL;
+    EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
+    evd_task_touch(call, task);
+    if (state->publication != NULL) evd_gold_write(call, &state->read, state->publication);
+    evd_task_write(call, &state->read, state->draft->base.version);
+}
+
+#define RECONCILE(command_name, tail)                                                                                  \
+    EVD_TASK_COMMAND(command_name, tail, EVD_CAN_SEE_OTHERS, reconcile_request, task_receipt),                         \
+        .outcomes = EVD_TASK_OUTCOMES(EVD_TASK_HELD, EVD_STALE_BASE, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED,   \
+                                      EVD_FORM_VERSION_NOT_RENDERABLE),                                                \
+        .read = save_read, .refuse = save_refuse, .derive = save_derive
+
+const struct evd_command evd_command_save_reconciliation = {RECONCILE("SaveReconciliation", "/task/save")};
+const struct evd_command evd_command_complete_reconciliation = {RECONCILE("CompleteReconciliation", "/task/complete")};

@@ -1,0 +1,123 @@
+/* Publishing gold: revisions, pin map, snapshot and head. An unchanged answer keeps its revision. */
+#include "commands/gold/gold.h"
+
+struct gold_slot {
+    evd_uuid context, head_id;
+    const struct evd_annotation_head *head;
+    const struct evd_annotation_revision *current;
+};
+
+struct evd_gold_publication {
+    struct evd_gold_answers gold;
+    struct gold_slot *slots; /* by answer */
+    struct evd_gold_snapshot snapshot;
+    const struct evd_gold_snapshot *previous;
+    const struct evd_gold_head *head;
+    const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
+    const struct evd_annotation_revision *targets[EVD_LIMIT_OPEN_QUERIES];
+};
+
+struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
+                                           struct evd_gold_answers gold, struct evd_gold_snapshot snapshot) {
+    struct evd_gold_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_gold_publication);
+    struct gold_slot *slots = EVD_NEW_ARRAY(evd_call_arena(call), struct gold_slot, gold.count);
+    evd_uuid task = evd_task_id(read->study->base.id, read->task->form);
+    *publication = (struct evd_gold_publication){.gold = gold, .slots = slots, .snapshot = snapshot};
+    EVD_WANT(call, GOLD_HEAD, task, &publication->head);
+    EVD_WANT(call, GOLD_SNAPSHOT, read->task->gold, &publication->previous);
+    for (size_t i = 0; i < read->task->queries.count; i++)
+        EVD_WANT(call, GOLD_QUERY, read->task->queries.items[i], &publication->queries[i]);
+    for (size_t i = 0; i < gold.count; i++) {
+        slots[i].context =
+            evd_answer_context(gold.answers[i].question, gold.answers[i].path, gold.answers[i].path_count);
+        slots[i].head_id = evd_made_id("goldAnswer", task, slots[i].context, 0);
+        if (!evd_uuid_is_nil(read->task->gold)) EVD_WANT(call, ANNOTATION_HEAD, slots[i].head_id, &slots[i].head);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < gold.count; i++)
+        if (slots[i].head != NULL)
+            EVD_WANT(call, ANNOTATION_REVISION, slots[i].head->current_revision, &slots[i].current);
+    for (size_t i = 0; i < read->task->queries.count; i++)
+        if (publication->queries[i] != NULL)
+            EVD_WANT(call, ANNOTATION_REVISION, publication->queries[i]->revision, &publication->targets[i]);
+    evd_reader_fetch(call);
+    return publication;
+}
+
+/* Returns the revision to pin. */
+static evd_uuid write_answer(struct evd_call *call, const struct evd_gold_publication *publication, size_t at) {
+    const struct gold_slot *slot = &publication->slots[at];
+    const struct evd_answer *answer = &publication->gold.answers[at];
+    struct evd_sha256 digest = evd_answer_digest(answer->value, answer->notes);
+    struct evd_annotation_revision revision = {.head = slot->head_id,
+                                               .question = answer->question,
+                                               .path.count = answer->path_count,
+                                               .value = *answer->value,
+                                               .notes = answer->notes,
+                                               .author = publication->snapshot.published_by,
+                                               .digest = {(const char *)digest.bytes, sizeof digest.bytes},
+                                               .origin = evd_name_of(publication->gold.origins[at])};
+    if (slot->current != NULL && evd_text_equal(slot->current->digest, revision.digest) &&
+        slot->current->origin.value == revision.origin.value)
+        return slot->current->base.id;
+    if (answer->path_count > 0)
+        revision.path.items =
+            evd_arena_copy(evd_call_arena(call), answer->path, answer->path_count * sizeof *answer->path);
+    struct evd_annotation_head head = {.base.id = slot->head_id,
+                                       .study = publication->snapshot.study,
+                                       .scope = evd_name_of(EVD_SCOPE_GOLD),
+                                       .question = answer->question,
+                                       .path = {revision.path.items, revision.path.count}};
+    if (slot->head != NULL) head = *slot->head;
+    revision.previous = head.current_revision;
+    revision.seq = ++head.revision_seq;
+    revision.base.id = head.current_revision = evd_revision_id(slot->head_id, revision.seq, call->command_id);
+    head.digest = revision.digest;
+    EVD_INSERT_RECORD(call, annotation_revision, &revision);
+    EVD_PUT_RECORD(call, annotation_head, &head);
+    return revision.base.id;
+}
+
+/* A new note or origin makes a new revision, but does not address a query about the value. */
+static bool keeps_value(const struct evd_gold_publication *publication, const struct evd_annotation_revision *target) {
+    for (size_t i = 0; i < publication->gold.count; i++)
+        if (evd_uuid_equal(publication->slots[i].head_id, target->head)) {
+            struct evd_sha256 digest = evd_answer_digest(publication->gold.answers[i].value, target->notes);
+            return evd_text_equal(target->digest, (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes});
+        }
+    return false;
+}
+
+void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
+                    struct evd_gold_publication *publication) {
+    struct evd_gold_task *task = read->task;
+    struct evd_gold_snapshot *snapshot = &publication->snapshot;
+    struct evd_gold_head head = {
+        .base.id = evd_task_id(read->study->base.id, task->form), .study = read->study->base.id, .form = task->form};
+    size_t count = publication->gold.count;
+    if (publication->head != NULL) head = *publication->head;
+    snapshot->study = head.study;
+    snapshot->form = head.form;
+    snapshot->seq = publication->previous == NULL ? 1 : publication->previous->seq + 1;
+    snapshot->previous = task->gold;
+    snapshot->pin_count = (int64_t)count;
+    snapshot->published_at = call->now_ms;
+    snapshot->base.id = head.snapshot = task->gold =
+        evd_made_id("goldSnapshot", head.base.id, call->command_id, (uint64_t)snapshot->seq);
+    struct evd_pin *pins = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin, count);
+    for (size_t i = 0; i < count; i++)
+        pins[i] = (struct evd_pin){publication->slots[i].context, write_answer(call, publication, i)};
+    (void)evd_pins_sort_changes(pins, count);
+    struct evd_pin_map map = {.base.id = task->gold, .pins = evd_pins_pack((struct evd_pins){pins, count})};
+    EVD_INSERT_RECORD(call, pin_map, &map);
+    EVD_INSERT_RECORD(call, gold_snapshot, snapshot);
+    EVD_PUT_RECORD(call, gold_head, &head);
+    for (size_t i = 0; i < EVD_LIMIT_OPEN_QUERIES; i++)
+        if (publication->targets[i] != NULL && !keeps_value(publication, publication->targets[i]))
+            evd_query_close(call, task, EVD_CHANGE(call, gold_query, publication->queries[i]), EVD_QUERY_ADDRESSED);
+    task->settled_for = evd_task_fingerprint(read->study, task->form);
+    task->claim = NULL;
+    task->assignment = NULL;
+    task->review = NULL;
+    task->generation++;
+}

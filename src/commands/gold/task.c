@@ -1,0 +1,332 @@
+/* Taking, assigning and releasing a task, and requesting a review. */
+#include "commands/gold/gold.h"
+
+enum { DEFAULT_ASSIGNMENT_MINUTES = 7 * 24 * 60, NEXT_PAGE = 64 };
+
+static struct evd_outcome refuse_stages(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
+    enum evd_outcome_code code = EVD_NOT_FOUND;
+    for (size_t i = 0; i < update->workflow->count; i++) {
+        const struct evd_stage_rules *rules = &update->workflow->stages[i];
+        if (rules->form == NULL || !evd_uuid_equal(rules->form->base.id, form)) continue;
+        code = EVD_STEP_LOCKED;
+        if (!evd_stage_holds(rules, update->study, evd_call_arena(call))) continue;
+        if (call->now_ms < rules->form->paused_until) return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
+        struct evd_outcome outcome = evd_slot_open((struct evd_slot){rules, EVD_SLOT_FORM}, update->workflow,
+                                                   update->study, evd_call_arena(call));
+        if (outcome.code == EVD_STAGE_COMPLETED)
+            outcome.detail = EVD_TEXT("This stage is completed. Reopen it to reconcile.");
+        return outcome;
+    }
+    return evd_outcome_of(code);
+}
+
+struct evd_task_reads evd_task_read_of(struct evd_call *call, const struct evd_workflow *workflow,
+                                       const struct evd_study *study, evd_uuid form) {
+    if (!evd_study_is_there(study)) return (struct evd_task_reads){.outcome.code = EVD_NOT_FOUND};
+    struct evd_study_update *update = evd_study_updates_read(call, workflow, &study, 1);
+    struct evd_outcome outcome = refuse_stages(call, update, form);
+    if (outcome.code == EVD_NOT_FOUND) return (struct evd_task_reads){.outcome = outcome};
+    return (struct evd_task_reads){outcome, update, update->study,
+                                   evd_task_change(update->study, form, evd_call_arena(call))};
+}
+
+struct evd_task_reads evd_task_read(struct evd_call *call) {
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, call->ids.study, &study);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    return evd_task_read_of(call, workflow, study, call->ids.form);
+}
+
+struct evd_outcome evd_task_refuse_unclaimed(const struct evd_call *call, const struct evd_task_reads *read,
+                                             int64_t generation) {
+    if (read->outcome.code != EVD_OK) return read->outcome;
+    struct evd_outcome editor = evd_task_refuse_editor(read->study, call->ids.form, call->caller, call->now_ms);
+    if (editor.reason == EVD_REASON_REVIEWED_THE_STUDY) return editor;
+    return evd_editor_claim_check(read->task->claim, read->task->generation, call->caller, generation);
+}
+
+void evd_task_touch(struct evd_call *call, struct evd_gold_task *task) {
+    task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
+    const struct evd_assignment started = {.assignee = call->caller};
+    task->assignment =
+        evd_assignment_is_live(task->assignment, call->now_ms) ? EVD_CHANGE(call, assignment, &started) : NULL;
+}
+
+void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag) {
+    struct evd_task_receipt receipt = {.command_id = call->command_id, .stamp = call->stamp, .draft_etag = draft_etag};
+    if (read->update != NULL) {
+        evd_study_update_write(call, read->update);
+        receipt.task = evd_task_show(call, read->study, call->ids.form);
+    }
+    evd_call_receipt(call, &evd_type_task_receipt, &receipt);
+}
+
+struct tasking {
+    struct evd_task_reads read;
+    struct evd_uuids inputs;
+    evd_uuid person;                         /* the assignee or the requested reviewer */
+    const struct evd_membership *membership; /* theirs */
+};
+
+/* Start and Next. */
+
+static int64_t renewed_generation(const struct evd_call *call) {
+    return call->command->request == NULL ? 0 : ((const struct evd_editor_claim_request *)call->request)->generation;
+}
+
+static void start_read(struct evd_call *call) {
+    struct tasking *state = EVD_CALL_STATE(call, tasking);
+    state->read = evd_task_read(call);
+    if (state->read.study != NULL) state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
+}
+
+static struct evd_outcome start_refuse(struct evd_call *call) {
+    const struct evd_task_reads *read = call->state;
+    if (read->outcome.code != EVD_OK || renewed_generation(call) != 0)
+        return evd_task_refuse_unclaimed(call, read, renewed_generation(call));
+    return evd_task_refuse_editor(read->study, call->ids.form, call->caller, call->now_ms);
+}
+
+static void start_derive(struct evd_call *call) {
+    const struct tasking *state = call->state;
+    struct evd_gold_task *task = state->read.task;
+    if (task != NULL) task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
+    if (task != NULL && renewed_generation(call) == 0) {
+        task->generation++;
+        task->inputs = state->inputs;
+    }
+    evd_task_write(call, &state->read, 0);
+}
+
+const struct evd_command evd_command_start_task = {
+    EVD_TASK_COMMAND("StartTask", "/task/start", EVD_CAN_SEE_OTHERS, editor_claim_request, task_receipt),
+    .outcomes = EVD_TASK_OUTCOMES(EVD_TASK_HELD),
+    .read = start_read,
+    .refuse = start_refuse,
+    .derive = start_derive,
+};
+
+/* True ends the search: the task is the caller's, or the form is changing. */
+static bool try_entry(struct evd_call *call, const struct evd_workflow *workflow, const struct evd_task_entry *entry) {
+    struct tasking *state = call->state;
+    const struct evd_study *study;
+    if (entry->random_key == 0 || !evd_uuid_is_nil(entry->requested) ||
+        evd_uuids_contain(entry->reviewers, call->caller) ||
+        (entry->held_until > call->now_ms && !evd_uuid_equal(entry->owner, call->caller)))
+        return false;
+    EVD_WANT(call, STUDY, entry->study, &study);
+    evd_reader_fetch(call);
+    struct evd_task_reads read = evd_task_read_of(call, workflow, study, entry->form);
+    if (evd_outcome_entry_of(read.outcome.code)->retryable) {
+        state->read = read;
+        return true;
+    }
+    if (read.outcome.code != EVD_OK || study->bulk_lock != NULL ||
+        evd_task_state_of(read.study, entry->form) != EVD_TASK_OPEN ||
+        evd_task_refuse_editor(read.study, entry->form, call->caller, call->now_ms).code != EVD_OK)
+        return false;
+    state->read = read;
+    state->inputs = evd_task_inputs_read(call, read.study, entry->form);
+    return true;
+}
+
+static bool search(struct evd_call *call, const struct evd_workflow *workflow, bool own) {
+    const struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = call->caller},
+                                      {.kind = EVD_VALUE_UUID, .uuid = call->ids.form}};
+    struct evd_value after;
+    struct evd_scan scan = {.index = own ? EVD_INDEX_tasks_of_owner : EVD_INDEX_open_tasks,
+                            .equal = own ? equal : &equal[1],
+                            .equal_count = own ? 2 : 1,
+                            .limit = NEXT_PAGE};
+    for (size_t count = NEXT_PAGE; count == NEXT_PAGE; scan.after = &after) {
+        const struct evd_task_entry *const *entries;
+        evd_reader_scan(call, &scan, &entries, &count);
+        for (size_t i = 0; i < count; i++) {
+            if (try_entry(call, workflow, entries[i])) return true;
+            after = own ? (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = entries[i]->study}
+                        : (struct evd_value){.kind = EVD_VALUE_I64, .i64 = entries[i]->random_key};
+            scan.after_id = entries[i]->base.id;
+        }
+    }
+    return false;
+}
+
+static void next_read(struct evd_call *call) {
+    struct tasking *state = EVD_CALL_STATE(call, tasking);
+    const struct evd_form *form;
+    EVD_WANT(call, FORM, call->ids.form, &form);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    bool is_active = false;
+    for (size_t i = 0; i < workflow->count; i++)
+        is_active |=
+            workflow->stages[i].form == form && workflow->stages[i].stage->status.value != EVD_STAGE_STATUS_COMPLETED;
+    if (form == NULL)
+        state->read.outcome = evd_outcome_of(EVD_NOT_FOUND);
+    else if (is_active && !search(call, workflow, true))
+        (void)search(call, workflow, false);
+}
+
+static struct evd_outcome next_refuse(struct evd_call *call) {
+    return ((const struct tasking *)call->state)->read.outcome;
+}
+
+const struct evd_command evd_command_next_task = {
+    .name = "NextTask",
+    .method = EVD_COMMAND_POST,
+    .path = EVD_TASKS_PATH "/tasks/next",
+    .needs = EVD_CAN_SEE_OTHERS,
+    .commit = EVD_COMMIT_TXN,
+    .scope = EVD_WRITES_CLAIMS,
+    .answer = &evd_type_task_receipt,
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_PUBLICATION_IN_PROGRESS),
+    .read = next_read,
+    .refuse = next_refuse,
+    .derive = start_derive,
+};
+
+/* Release. It is allowed in any stage state, because it changes no evidence. */
+
+static evd_uuid owner_of(const struct evd_call *call, const struct evd_gold_task *task) {
+    if (evd_assignment_is_live(task->assignment, call->now_ms)) return task->assignment->assignee;
+    return task->claim == NULL ? evd_uuid_nil() : task->claim->editor;
+}
+
+static void release_read(struct evd_call *call) {
+    EVD_CALL_STATE(call, tasking)->read = evd_task_read(call);
+}
+
+static struct evd_outcome release_refuse(struct evd_call *call) {
+    const struct evd_release_task_request *request = call->request;
+    const struct evd_gold_task *task = ((const struct tasking *)call->state)->read.task;
+    if (task == NULL || task->generation == 0) return evd_outcome_of(EVD_NOT_FOUND);
+    if (request->generation != task->generation)
+        return evd_stale_number(call, "task", request->generation, task->generation);
+    if (evd_uuid_equal(owner_of(call, task), call->caller) || evd_authority_has(call->membership, EVD_CAN_ADMINISTER))
+        return evd_ok();
+    return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("Only an administrator can release somebody else's task."));
+}
+
+static void release_derive(struct evd_call *call) {
+    const struct evd_task_reads *read = call->state;
+    evd_notify(call, EVD_TASK_NOTICE(ASSIGNMENT_RELEASED, call->ids.study, call->ids.form), owner_of(call, read->task));
+    read->task->claim = NULL;
+    read->task->assignment = NULL;
+    read->task->generation++;
+    evd_task_write(call, read, 0);
+}
+
+const struct evd_command evd_command_release_task = {
+    EVD_TASK_COMMAND("ReleaseTask", "/task/release", EVD_CAN_SEE_OTHERS, release_task_request, task_receipt),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE),
+    .read = release_read,
+    .refuse = release_refuse,
+    .derive = release_derive,
+};
+
+/* Assign. */
+
+static void assign_read(struct evd_call *call) {
+    struct tasking *state = EVD_CALL_STATE(call, tasking);
+    state->person = ((const struct evd_assign_task_request *)call->request)->assignee;
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->person), &state->membership);
+    state->read = evd_task_read(call);
+}
+
+static struct evd_outcome assign_refuse(struct evd_call *call) {
+    const struct tasking *state = call->state;
+    if (state->read.outcome.code != EVD_OK) return state->read.outcome;
+    if (!evd_authority_has(state->membership, EVD_CAN_SEE_OTHERS))
+        return evd_invalid(call, "/assigneeId", EVD_ERROR_NOT_A_RECONCILER);
+    return evd_task_refuse_editor(state->read.study, call->ids.form, state->person, call->now_ms);
+}
+
+static void assign_derive(struct evd_call *call) {
+    const struct evd_assign_task_request *request = call->request;
+    const struct evd_task_reads *read = call->state;
+    struct evd_gold_task *task = read->task;
+    int64_t duration_ms = (request->minutes == 0 ? DEFAULT_ASSIGNMENT_MINUTES : request->minutes) * EVD_MINUTE_MS;
+    const struct evd_assignment assignment = {.assignee = request->assignee,
+                                              .expires_at = call->now_ms + duration_ms,
+                                              .warn_at = call->now_ms + duration_ms / 4 * 3};
+    if (task->assignment == NULL || task->assignment->expires_at != 0)
+        task->assignment = EVD_CHANGE(call, assignment, &assignment);
+    if (task->claim == NULL || !evd_uuid_equal(task->claim->editor, request->assignee)) {
+        task->claim = NULL;
+        task->generation++;
+    }
+    evd_notify(call, EVD_TASK_NOTICE(ASSIGNED, call->ids.study, call->ids.form), request->assignee);
+    evd_task_write(call, read, 0);
+}
+
+const struct evd_command evd_command_assign_task = {
+    EVD_TASK_COMMAND("AssignTask", "/task/assign", EVD_CAN_ADMINISTER, assign_task_request, task_receipt),
+    .outcomes = EVD_TASK_OUTCOMES(EVD_TASK_HELD, EVD_VALIDATION_FAILED),
+    .read = assign_read,
+    .refuse = assign_refuse,
+    .derive = assign_derive,
+};
+
+/* Request a review: of one more reviewer, or again of a candidate. */
+
+static evd_uuid read_author(struct evd_call *call, struct evd_uuids inputs, struct evd_text label) {
+    struct evd_comparison *comparison = EVD_NEW(evd_call_arena(call), struct evd_comparison);
+    struct evd_errors errors;
+    if (evd_candidates_read(call, inputs, comparison).code != EVD_OK) return evd_uuid_nil();
+    evd_errors_init(&errors, evd_call_arena(call));
+    evd_compare(comparison, NULL, &errors);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        if (evd_text_equal(comparison->candidates[i].label, label)) return comparison->candidates[i].author;
+    return evd_uuid_nil();
+}
+
+static void review_read(struct evd_call *call) {
+    const struct evd_request_review_request *request = call->request;
+    struct tasking *state = EVD_CALL_STATE(call, tasking);
+    state->read = evd_task_read(call);
+    if (state->read.task == NULL) return;
+    state->person = request->candidate.size_bytes > 0 ? read_author(call, state->read.task->inputs, request->candidate)
+                                                      : request->reviewer;
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->person), &state->membership);
+}
+
+static struct evd_outcome review_refuse(struct evd_call *call) {
+    const struct evd_request_review_request *request = call->request;
+    const struct tasking *state = call->state;
+    struct evd_outcome outcome = evd_task_refuse_unclaimed(call, &state->read, request->generation);
+    bool of_candidate = request->candidate.size_bytes > 0;
+    if (outcome.code != EVD_OK) return outcome;
+    if (of_candidate != evd_uuid_is_nil(request->reviewer) || evd_uuid_is_nil(state->person))
+        return evd_invalid(call, "", EVD_ERROR_REVIEWER_OR_CANDIDATE);
+    if (of_candidate) return evd_ok(); /* refusing a former member would identify the candidate */
+    if (!evd_authority_has(state->membership, EVD_CAN_EXTRACT))
+        return evd_invalid(call, "/reviewerId", EVD_ERROR_NOT_A_REVIEWER);
+    if (!evd_uuid_equal(state->person, call->caller) &&
+        evd_task_reviewer(state->read.study, call->ids.form, state->person)->version_seq == 0)
+        return evd_ok();
+    return evd_refused(EVD_REASON_REVIEWED_THE_STUDY, EVD_TEXT("That person has already worked on this study."));
+}
+
+static void review_derive(struct evd_call *call) {
+    const struct evd_request_review_request *request = call->request;
+    const struct tasking *state = call->state;
+    struct evd_gold_task *task = state->read.task;
+    const struct evd_requested_review review = {
+        .reviewer = state->person,
+        .requested_by = call->caller,
+        .message = request->message,
+        .base_seq = evd_task_reviewer(state->read.study, call->ids.form, state->person)->version_seq};
+    task->review = EVD_CHANGE(call, requested_review, &review);
+    if (review.base_seq > 0 && !evd_uuids_contain(task->questioned, state->person))
+        EVD_LIST_PUT(evd_call_arena(call), task->questioned, NULL, &state->person);
+    evd_task_touch(call, task);
+    evd_notify(call, EVD_TASK_NOTICE(REVIEW_REQUESTED, call->ids.study, call->ids.form), state->person);
+    evd_task_write(call, &state->read, 0);
+}
+
+const struct evd_command evd_command_request_review = {
+    EVD_TASK_COMMAND("RequestReview", "/task/request-review", EVD_CAN_SEE_OTHERS, request_review_request, task_receipt),
+    .outcomes = EVD_TASK_OUTCOMES(EVD_TASK_HELD, EVD_VALIDATION_FAILED),
+    .read = review_read,
+    .refuse = review_refuse,
+    .derive = review_derive,
+};

@@ -1,0 +1,325 @@
+#include "evidenced/domain/comparison.h"
+
+#include "domain/answer_private.h"
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/draft.h"
+#include "evidenced/records/keys.h"
+
+enum { LETTERS = 26 };
+
+static const struct evd_text no_text;
+static const struct evd_resolution no_resolution;
+
+static evd_uuid context_of(const struct evd_answer *answer) {
+    return evd_answer_context(answer->question, answer->path, answer->path_count);
+}
+
+static bool same_value(const struct evd_answer *a, const struct evd_answer *b) {
+    struct evd_sha256 left = evd_answer_digest(a->value, no_text), right = evd_answer_digest(b->value, no_text);
+    return memcmp(left.bytes, right.bytes, sizeof left.bytes) == 0;
+}
+
+/* Aligning: one candidate's answers under the shared instance ids. */
+
+struct pair_use {
+    evd_uuid parent; /* of the renamed instance; nil: the pair matched none */
+    bool collides;
+};
+
+struct aligner {
+    const struct evd_comparison *comparison;
+    const struct evd_resolution *resolution;
+    struct evd_arena *arena;
+    struct pair_use *uses;
+    struct evd_uuid_map parents; /* of all candidates' instances, by derived id */
+    /* Of the current candidate. */
+    struct evd_uuid_map renamed, name_counts, taken;
+};
+
+static evd_uuid key_of(struct evd_text element) {
+    return evd_uuid_derive("element", &element, 1);
+}
+
+static struct evd_text renamed(const struct aligner *aligner, struct evd_text element) {
+    const char *id = evd_uuid_map_get(&aligner->renamed, key_of(element));
+    return id == NULL ? element : evd_text_from(id);
+}
+
+static evd_uuid derived_id(struct aligner *aligner, evd_uuid parent, struct evd_text name) {
+    name = evd_text_trim(name);
+    char *folded = EVD_NEW_ARRAY(aligner->arena, char, name.size_bytes + 1);
+    for (size_t i = 0; i < name.size_bytes; i++)
+        folded[i] = (char)(name.bytes[i] >= 'A' && name.bytes[i] <= 'Z' ? name.bytes[i] - 'A' + 'a' : name.bytes[i]);
+    const struct evd_text parts[] = {evd_uuid_part(&parent), {folded, name.size_bytes}};
+    evd_uuid key = evd_uuid_derive("instanceName", parts, 2);
+    uint64_t *count = evd_uuid_map_get(&aligner->name_counts, key);
+    if (count == NULL) count = EVD_NEW(aligner->arena, uint64_t);
+    evd_uuid_map_put(&aligner->name_counts, key, count);
+    return evd_made_id("goldInstance", aligner->comparison->task, key, (*count)++);
+}
+
+static void rename_instance(struct aligner *aligner, const struct evd_answer *answer, struct evd_text label) {
+    evd_uuid parent = evd_answer_context(answer->question, answer->path, answer->path_count - 1);
+    evd_uuid id = derived_id(aligner, parent, answer->value->text);
+    evd_uuid_map_put(&aligner->parents, id, evd_arena_copy(aligner->arena, &parent, sizeof parent));
+    size_t at = 0; /* ends at a spare slot when no pair applies */
+    for (; at < aligner->resolution->pairs.count; at++) {
+        const struct evd_instance_pair *pair = &aligner->resolution->pairs.items[at];
+        if (!evd_uuid_equal(pair->instance, id) ||
+            (pair->candidate.size_bytes > 0 && !evd_text_equal(pair->candidate, label)))
+            continue;
+        id = pair->same_as;
+        break;
+    }
+    struct pair_use *use = &aligner->uses[at], *earlier = evd_uuid_map_get(&aligner->taken, id);
+    use->parent = parent;
+    if (earlier != NULL) earlier->collides = use->collides = true;
+    evd_uuid_map_put(&aligner->taken, id, use);
+    char *text = EVD_NEW_ARRAY(aligner->arena, char, EVD_UUID_TEXT_BYTES + 1);
+    evd_uuid_format(id, text);
+    evd_uuid_map_put(&aligner->renamed, key_of(answer->path[answer->path_count - 1].element), text);
+}
+
+static int by_text(const void *a, const void *b) {
+    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
+}
+
+/* Lists are sets. Sorting them hides the order in which a reviewer clicked. */
+static void align_list(const struct aligner *aligner, struct evd_answer *answer) {
+    if (answer->value->kind != EVD_ANSWER_TEXTS || answer->value->texts.count == 0) return;
+    struct evd_answer_value *value = evd_arena_copy(aligner->arena, answer->value, sizeof *value);
+    value->texts.items = EVD_NEW_ARRAY(aligner->arena, struct evd_text, value->texts.count);
+    for (size_t i = 0; i < value->texts.count; i++)
+        value->texts.items[i] = renamed(aligner, answer->value->texts.items[i]);
+    qsort(value->texts.items, value->texts.count, sizeof *value->texts.items, by_text);
+    answer->value = value;
+}
+
+/* An instance sorts before everything below it. */
+static int outermost_first(const void *a, const void *b) {
+    const struct evd_answer *left = a, *right = b;
+    int order = evd_path_compare(left->path, left->path_count, right->path, right->path_count);
+    return order != 0 ? order
+                      : evd_answer_is_element(right->question, right->path, right->path_count) -
+                            evd_answer_is_element(left->question, left->path, left->path_count);
+}
+
+static struct evd_answer *align(struct aligner *aligner, const struct evd_candidate *candidate) {
+    struct evd_answer *answers = EVD_NEW_ARRAY(aligner->arena, struct evd_answer, candidate->count + 1);
+    evd_uuid_map_init(&aligner->renamed, aligner->arena, candidate->count);
+    evd_uuid_map_init(&aligner->name_counts, aligner->arena, candidate->count);
+    evd_uuid_map_init(&aligner->taken, aligner->arena, candidate->count);
+    for (size_t i = 0; i < candidate->count; i++) {
+        const struct evd_annotation_revision *from = candidate->revisions[i];
+        answers[i] =
+            (struct evd_answer){from->question, from->path.items, from->path.count, &from->value, from->notes, no_text};
+    }
+    qsort(answers, candidate->count, sizeof *answers, outermost_first);
+    for (struct evd_answer *answer = answers; answer < answers + candidate->count; answer++) {
+        if (answer->path_count == 0) continue;
+        struct evd_path_step *path = evd_arena_copy(aligner->arena, answer->path, answer->path_count * sizeof *path);
+        bool is_instance =
+            answer->value->kind == EVD_ANSWER_TEXT && evd_answer_is_element(answer->question, path, answer->path_count);
+        answer->path = path;
+        for (size_t step = 0; step < answer->path_count; step++) {
+            if (is_instance && step + 1 == answer->path_count) rename_instance(aligner, answer, candidate->label);
+            path[step].element = renamed(aligner, path[step].element);
+        }
+    }
+    for (size_t i = 0; i < candidate->count; i++)
+        align_list(aligner, &answers[i]);
+    return answers;
+}
+
+/* The answers by candidate. */
+static struct evd_answer **align_all(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                                     struct evd_errors *errors) {
+    struct aligner aligner = {.comparison = comparison,
+                              .resolution = resolution,
+                              .arena = errors->arena,
+                              .uses = EVD_NEW_ARRAY(errors->arena, struct pair_use, resolution->pairs.count + 1)};
+    struct evd_answer **aligned = EVD_NEW_ARRAY(errors->arena, struct evd_answer *, comparison->candidate_count);
+    evd_uuid_map_init(&aligner.parents, errors->arena, comparison->candidates[0].count);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        aligned[i] = align(&aligner, &comparison->candidates[i]);
+    for (size_t i = 0; i < resolution->pairs.count; i++) {
+        const evd_uuid *parent = evd_uuid_map_get(&aligner.parents, resolution->pairs.items[i].same_as);
+        if (parent == NULL || !evd_uuid_equal(*parent, aligner.uses[i].parent) || aligner.uses[i].collides)
+            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/pairs/%zu", i),
+                                  EVD_ERROR_INVALID_PAIR);
+    }
+    return aligned;
+}
+
+/* Comparing. */
+
+static evd_uuid content_hash(evd_uuid salt, const struct evd_answer *answers, size_t count) {
+    evd_uuid sum = evd_uuid_nil();
+    for (size_t i = 0; i < count; i++) {
+        evd_uuid context = context_of(&answers[i]);
+        struct evd_sha256 digest = evd_answer_digest(answers[i].value, answers[i].notes);
+        const struct evd_text parts[] = {
+            evd_uuid_part(&salt), evd_uuid_part(&context), {(const char *)digest.bytes, sizeof digest.bytes}};
+        evd_uuid hash = evd_uuid_derive("candidate", parts, 3);
+        for (size_t at = 0; at < sizeof sum.bytes; at++)
+            sum.bytes[at] ^= hash.bytes[at];
+    }
+    return sum;
+}
+
+static int by_order(const void *a, const void *b) {
+    return evd_uuid_compare(((const struct evd_candidate *)a)->order, ((const struct evd_candidate *)b)->order);
+}
+
+static void label_candidates(struct evd_comparison *comparison, struct evd_errors *errors) {
+    struct evd_answer **aligned = align_all(comparison, &no_resolution, errors);
+    struct evd_candidate *candidates = comparison->candidates;
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        candidates[i].order = content_hash(comparison->task, aligned[i], candidates[i].count);
+    qsort(candidates, comparison->candidate_count, sizeof *candidates, by_order);
+    for (int i = 0; i < (int)comparison->candidate_count; i++)
+        candidates[i].label = i < LETTERS
+                                  ? evd_text_print(errors->arena, "%c", 'A' + i)
+                                  : evd_text_print(errors->arena, "%c%c", 'A' + i / LETTERS - 1, 'A' + i % LETTERS);
+}
+
+static int by_position(const void *a, const void *b) {
+    const struct evd_compared *left = a, *right = b;
+    int order = outermost_first(left->first, right->first);
+    return order != 0 ? order : (left->question > right->question) - (left->question < right->question);
+}
+
+static void add_to_row(struct evd_comparison *comparison, struct evd_uuid_map *rows, size_t candidate,
+                       const struct evd_answer *answer) {
+    const struct evd_question *question = evd_definition_question(comparison->definition, answer->question);
+    if (question == NULL) return;
+    evd_uuid context = context_of(answer);
+    struct evd_compared *row = evd_uuid_map_get(rows, context);
+    if (row == NULL) {
+        row = &comparison->rows[comparison->row_count++];
+        *row = (struct evd_compared){context, question, answer,
+                                     EVD_NEW_ARRAY(rows->arena, const struct evd_answer *, comparison->candidate_count),
+                                     true};
+        evd_uuid_map_put(rows, context, row);
+    }
+    row->answers[candidate] = answer;
+}
+
+void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                 struct evd_errors *errors) {
+    size_t total = 1, earlier_errors = errors->total;
+    struct evd_uuid_map rows;
+    comparison->row_count = 0;
+    if (comparison->candidate_count == 0) return;
+    label_candidates(comparison, errors);
+    struct evd_answer **aligned = align_all(comparison, resolution == NULL ? &no_resolution : resolution, errors);
+    if (errors->total > earlier_errors) aligned = align_all(comparison, &no_resolution, errors);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        total += comparison->candidates[i].count;
+    comparison->rows = EVD_NEW_ARRAY(errors->arena, struct evd_compared, total);
+    evd_uuid_map_init(&rows, errors->arena, total);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        for (size_t at = 0; at < comparison->candidates[i].count; at++)
+            add_to_row(comparison, &rows, i, &aligned[i][at]);
+    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
+        for (size_t i = 0; i < comparison->candidate_count; i++)
+            row->agreed = row->agreed && row->answers[i] != NULL && same_value(row->first, row->answers[i]);
+    qsort(comparison->rows, comparison->row_count, sizeof *comparison->rows, by_position);
+}
+
+/* Resolving. */
+
+struct evd_draft_content evd_resolution_content(const struct evd_resolution *resolution) {
+    return (struct evd_draft_content){.answers = {resolution->answers.items, resolution->answers.count},
+                                      .withdrawn = {resolution->withdrawn.items, resolution->withdrawn.count}};
+}
+
+/* Distinct notes, one per line. False when they do not fit one answer, so the reconciler has to choose. */
+static bool merge_notes(const struct evd_compared *row, size_t candidates, struct evd_arena *arena,
+                        struct evd_text *ret_notes) {
+    struct evd_text merged = no_text;
+    for (size_t i = 0; i < candidates; i++) {
+        struct evd_text notes = row->answers[i]->notes;
+        size_t first = 0;
+        while (!evd_text_equal(row->answers[first]->notes, notes))
+            first++;
+        if (notes.size_bytes == 0 || first < i) continue;
+        merged = merged.size_bytes == 0
+                     ? notes
+                     : evd_text_print(arena, EVD_TEXT_FMT "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(merged), EVD_TEXT_ARG(notes));
+        if (merged.size_bytes > EVD_ANSWER_TEXT_BYTES) return false;
+    }
+    *ret_notes = merged;
+    return true;
+}
+
+/* A Save may answer below an element that is still undecided. */
+static void check_saved(const struct evd_comparison *comparison, const struct evd_answer *answers, size_t count,
+                        struct evd_errors *errors) {
+    struct evd_pin *known = EVD_NEW_ARRAY(errors->arena, struct evd_pin, comparison->row_count);
+    struct evd_pin *given = EVD_NEW_ARRAY(errors->arena, struct evd_pin, count);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        known[i] = (struct evd_pin){comparison->rows[i].context, comparison->task};
+    for (size_t i = 0; i < count; i++)
+        given[i] = (struct evd_pin){context_of(&answers[i]), comparison->task};
+    (void)evd_pins_sort_changes(known, comparison->row_count);
+    struct evd_pins pins =
+        evd_pins_overlay((struct evd_pins){known, comparison->row_count}, given, count, errors->arena);
+    for (size_t i = 0; i < count; i++)
+        evd_answer_check(comparison->definition, &answers[i], pins, errors);
+}
+
+static void add_agreed(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                       struct evd_gold_answers *gold, struct evd_errors *errors) {
+    struct evd_arena *arena = errors->arena;
+    enum evd_gold_origin origin = comparison->candidate_count == 1 ? EVD_ORIGIN_SINGLE_REVIEWER : EVD_ORIGIN_UNANIMOUS;
+    struct evd_uuid_map given, withdrawn;
+    evd_uuid_map_init(&given, arena, gold->count);
+    evd_uuid_map_init(&withdrawn, arena, resolution->withdrawn.count);
+    for (size_t i = 0; i < gold->count; i++)
+        evd_uuid_map_put(&given, context_of(&gold->answers[i]), &gold->answers[i]);
+    for (size_t i = 0; i < resolution->withdrawn.count; i++) {
+        struct evd_answer_place *place = &resolution->withdrawn.items[i];
+        evd_uuid_map_put(&withdrawn, evd_answer_context(place->question, place->path.items, place->path.count), place);
+    }
+    struct evd_answer *answers = EVD_NEW_ARRAY(arena, struct evd_answer, comparison->row_count);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        answers[i] = *comparison->rows[i].first;
+    const bool *below = evd_answers_below(answers, comparison->row_count, resolution->withdrawn.items,
+                                          resolution->withdrawn.count, arena);
+    for (size_t i = 0; i < comparison->row_count; i++) {
+        const struct evd_compared *row = &comparison->rows[i];
+        const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
+        if (own != NULL && row->agreed && same_value(own, row->first)) gold->origins[own - gold->answers] = origin;
+        if (own != NULL || below[i] || evd_uuid_map_get(&withdrawn, row->context) != NULL) continue;
+        if (row->agreed && merge_notes(row, comparison->candidate_count, arena, &answers[i].notes)) {
+            gold->origins[gold->count] = origin;
+            gold->answers[gold->count++] = answers[i];
+        } else {
+            evd_answer_note(row->first, EVD_TEXT(""), EVD_ERROR_UNRESOLVED, "required", no_text, no_text, errors);
+        }
+    }
+}
+
+struct evd_gold_answers evd_resolve(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                                    bool completes, struct evd_errors *errors) {
+    if (resolution == NULL) resolution = &no_resolution;
+    struct evd_draft_content content = evd_resolution_content(resolution);
+    size_t most = comparison->row_count + content.answers.count;
+    struct evd_gold_answers gold = {EVD_NEW_ARRAY(errors->arena, struct evd_answer, most),
+                                    EVD_NEW_ARRAY(errors->arena, enum evd_gold_origin, most), 0};
+    evd_draft_check_places(&content, EVD_TEXT("/resolution"), errors);
+    if (errors->total > 0) return gold;
+    for (; gold.count < content.answers.count; gold.count++) {
+        const struct evd_answer_change *given = &content.answers.items[gold.count];
+        gold.origins[gold.count] = EVD_ORIGIN_RECONCILED;
+        gold.answers[gold.count] = (struct evd_answer){
+            given->question, given->path.items, given->path.count,
+            &given->value,   given->notes,      evd_text_print(errors->arena, "/resolution/answers/%zu", gold.count)};
+    }
+    check_saved(comparison, gold.answers, gold.count, errors);
+    if (!completes) return gold;
+    add_agreed(comparison, resolution, &gold, errors);
+    if (errors->total == 0) evd_answers_check_complete(comparison->definition, gold.answers, gold.count, errors);
+    return gold;
+}

@@ -1,0 +1,154 @@
+/* A task's candidates, side by side. */
+#include "evidenced/domain/standing.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/read/gold.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "read/answers.h"
+
+struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    const struct evd_form_summary *entry = evd_summary_find(study->summary, form);
+    size_t count = entry == NULL ? 0 : entry->members.count;
+    const struct evd_form_session **sessions =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, count);
+    struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count + 1), 0};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_summary_member *member = &entry->members.items[i];
+        if (evd_standing_qualifies((enum evd_standing)member->standing.value))
+            EVD_WANT(call, FORM_SESSION, evd_form_session_id(call->ids.project, study->base.id, form, member->reviewer),
+                     &sessions[i]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (sessions[i] != NULL) inputs.items[inputs.count++] = sessions[i]->current_version;
+    evd_uuids_sort(inputs);
+    return inputs;
+}
+
+evd_uuid evd_input_etag(struct evd_uuids inputs) {
+    evd_uuid etag = evd_uuid_derive("inputEtag", NULL, 0);
+    for (size_t i = 0; i < inputs.count; i++)
+        etag = evd_made_id("inputEtag", etag, inputs.items[i], 0);
+    return etag;
+}
+
+evd_uuid evd_reconciliation_draft_id(const struct evd_call *call) {
+    return evd_made_id("reconciliationDraft", evd_task_id(call->ids.study, call->ids.form), call->caller, 0);
+}
+
+struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,
+                                       struct evd_comparison *comparison) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_form_session_version **versions = EVD_NEW_ARRAY(arena, const struct evd_form_session_version *,
+                                                                     inputs.count),
+                                          *newest = NULL;
+    struct evd_answers *answers = EVD_NEW_ARRAY(arena, struct evd_answers, inputs.count);
+    int64_t total = 0;
+    comparison->candidate_count = 0;
+    for (size_t i = 0; i < inputs.count; i++)
+        EVD_WANT(call, FORM_SESSION_VERSION, inputs.items[i], &versions[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < inputs.count; i++) {
+        if (versions[i] == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        if (newest == NULL || versions[i]->form_version_seq > newest->form_version_seq) newest = versions[i];
+        total += versions[i]->pin_count;
+        if (total > EVD_LIMIT_COMPARED_ANSWERS)
+            return evd_size_exceeded(arena, EVD_LIMIT_COMPARED_ANSWERS, "answers in a comparison");
+        EVD_WANT(call, PIN_MAP, inputs.items[i], &answers[i].map);
+    }
+    if (newest == NULL) return evd_ok();
+    if (comparison->definition == NULL ||
+        !evd_uuid_equal(evd_definition_version(comparison->definition)->base.id, newest->form_version))
+        evd_reader_want_definition(call, newest->form_version, &comparison->definition);
+    evd_reader_fetch(call);
+    if (comparison->definition == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    comparison->task = evd_task_id(newest->study, newest->form);
+    comparison->candidates = EVD_NEW_ARRAY(arena, struct evd_candidate, inputs.count);
+    for (size_t i = 0; i < inputs.count; i++) {
+        evd_answers_read(call, &answers[i]);
+        if (answers[i].map == NULL || !evd_answers_are_whole(&answers[i])) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        comparison->candidates[comparison->candidate_count++] = (struct evd_candidate){
+            .author = versions[i]->author, .revisions = answers[i].revisions, .count = answers[i].pins.count};
+    }
+    return evd_outcome_of(evd_definition_is_renderable(comparison->definition) ? EVD_OK
+                                                                               : EVD_FORM_VERSION_NOT_RENDERABLE);
+}
+
+struct comparing {
+    const struct evd_study *study;
+    const struct evd_form *form;
+    const struct evd_reconciliation_draft *draft;
+    const struct evd_reconciliation_version *saved;
+    struct evd_uuids current, shown;
+    struct evd_comparison comparison;
+    struct evd_outcome outcome;
+};
+
+static void comparison_read(struct evd_call *call) {
+    struct comparing *state = EVD_CALL_STATE(call, comparing);
+    EVD_WANT(call, STUDY, call->ids.study, &state->study);
+    EVD_WANT(call, FORM, call->ids.form, &state->form);
+    EVD_WANT(call, RECONCILIATION_DRAFT, evd_reconciliation_draft_id(call), &state->draft);
+    evd_reader_fetch(call);
+    state->outcome = evd_outcome_of(EVD_NOT_FOUND);
+    if (!evd_study_is_there(state->study) || state->form == NULL) return;
+    const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
+    EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
+    state->current = evd_task_inputs_read(call, state->study, call->ids.form);
+    state->shown =
+        task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller) ? task->inputs : state->current;
+    state->outcome = evd_candidates_read(call, state->shown, &state->comparison);
+}
+
+static struct evd_outcome comparison_refuse(struct evd_call *call) {
+    return ((const struct comparing *)call->state)->outcome;
+}
+
+static struct evd_comparison_row show_row(const struct evd_comparison *comparison, const struct evd_compared *row,
+                                          struct evd_arena *arena) {
+    struct evd_comparison_row view = {
+        .question = row->first->question, .path.count = row->first->path_count, .agreed = row->agreed};
+    if (view.path.count > 0)
+        view.path.items = evd_arena_copy(arena, row->first->path, view.path.count * sizeof *view.path.items);
+    view.values.items = EVD_NEW_ARRAY(arena, struct evd_candidate_answer, comparison->candidate_count);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        if (row->answers[i] != NULL)
+            view.values.items[view.values.count++] =
+                (struct evd_candidate_answer){.candidate = comparison->candidates[i].label,
+                                              .value = *row->answers[i]->value,
+                                              .notes = row->answers[i]->notes};
+    return view;
+}
+
+static void comparison_derive(struct evd_call *call) {
+    struct comparing *state = call->state;
+    struct evd_comparison *comparison = &state->comparison;
+    struct evd_comparison_view view = {.task = evd_task_show(call, state->study, call->ids.form),
+                                       .inputs = evd_input_etag(state->shown),
+                                       .inputs_changed = !evd_uuids_match(state->current, state->shown),
+                                       .candidates = (int64_t)comparison->candidate_count,
+                                       .saved = state->saved == NULL ? NULL : state->saved->resolution};
+    if (comparison->definition != NULL) view.form_version = evd_definition_version(comparison->definition)->seq;
+    if (state->draft != NULL) {
+        view.draft = state->draft->resolution;
+        view.draft_base = state->draft->base_version;
+        view.draft_etag = state->draft->base.version;
+    }
+    struct evd_errors invalid_pairs; /* Save reports them; the view must stay readable */
+    evd_errors_init(&invalid_pairs, evd_call_arena(call));
+    evd_compare(comparison, view.draft != NULL ? view.draft : view.saved, &invalid_pairs);
+    view.rows.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_comparison_row, comparison->row_count);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        view.rows.items[view.rows.count++] = show_row(comparison, &comparison->rows[i], evd_call_arena(call));
+    evd_call_receipt(call, &evd_type_comparison_view, &view);
+}
+
+const struct evd_command evd_command_get_comparison = {
+    EVD_VIEW("GetComparison", EVD_TASK_PATH "/task", EVD_CAN_SEE_OTHERS),
+    .answer = &evd_type_comparison_view,
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_FORM_VERSION_NOT_RENDERABLE),
+    .read = comparison_read,
+    .refuse = comparison_refuse,
+    .derive = comparison_derive,
+};
