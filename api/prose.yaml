@@ -309,7 +309,7 @@ enums:
   copy_state: The state of a conflict copy.
   pool_state: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some (`inProgress`), the target is met (`ready`)."
   question_kind: How a question is answered.
-  role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` and `observer` read. A person may have several."
+  role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` resolves queries on gold, `observer` reads. A person may have several."
   row_result: A row's result.
   session_state: The state of a session.
   stage_status: The status of a stage.
@@ -340,6 +340,8 @@ outcomes:
       - `decision`, `votes`: the caller's vote, the adjudication or the adjudicated votes changed (Decide, Adjudicate).
       - `profile`, `profileVersion`: the profile changed, or votes under that version no longer count.
       - `batchPlan`: another batch was opened (OpenBatch).
+      - `gold`, `inputs`, `task`: the gold snapshot, the candidates or the task changed (reconciliation).
+      - `queryTarget`: the gold answer has a newer revision (RaiseQuery).
       - `formVersion`: another version of the form was published since the person looked (Upgrade).
       - `draft`: the stored draft is not the one the command declares, or `draft` is null although a non-empty draft without a
         live lease exists.
@@ -353,7 +355,8 @@ outcomes:
       Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
       `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
     members:
-      base: {type: string, enum: [session, decision, votes, profile, profileVersion, batchPlan, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata], description: Which base changed.}
+      base: {type: string, enum: [session, decision, votes, profile, profileVersion, batchPlan, gold, inputs, task, queryTarget, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata], description: Which base changed.}
+      reason: {type: string, enum: [goldChanged, inputsChanged], description: With the bases `gold` and `inputs`.}
       declared: {type: [string, integer, "null"], description: "The base the request declared: an id, for `form`, `formVersion` and `metadata` a number. Null: none."}
       current: {type: [string, integer, "null"], description: "The current base, or null."}
       answers:

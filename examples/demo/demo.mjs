@@ -352,6 +352,27 @@ async function changeForm(review) {
   }
 }
 
+/* The administrator reconciles, and follows candidate A wherever the two differ. */
+async function reconcile(review) {
+  const { admin, path } = review, form = `${path}/forms/${review.form}`;
+  expect(await completeStage(review, review.stage) === 'NotReady', 'Open tasks should block the completion.');
+  const chosen = [];
+  for (let task; (task = (await review.post(admin, 'NextTask', `${form}/tasks/next`)).task) !== null;) {
+    const at = `${path}/studies/${task.studyId}/forms/${review.form}/task`, resolution = { answers: [], withdrawn: [] };
+    const { rows, inputEtag } = await review.read(admin, at);
+    for (const { agreed, values: [{ candidate, value }], ...place } of rows) {
+      if (candidate !== 'A') resolution.withdrawn.push(place);
+      else chosen.push(JSON.stringify([task.studyId, place.question, value, agreed ? 'unanimous' : 'reconciled']));
+      if (candidate === 'A' && !agreed) resolution.answers.push({ ...place, value, baseRevision: null });
+    }
+    await review.post(admin, 'CompleteReconciliation', `${at}/complete`, { generation: task.generation, inputEtag, baseGold: null, baseVersion: null, resolution });
+  }
+  const gold = String((await admin.ask('GET', `${form}/exports/answers.ndjson?gold=true`)).bytes).trim().split('\n').map((text) => JSON.parse(text));
+  const exported = gold.flatMap(({ studyId, answers }) => answers.map(({ question, value, origin }) => JSON.stringify([studyId, question, value, origin])));
+  expect(exported.sort().join() === chosen.sort().join(), 'The gold export should hold exactly the accepted answers.');
+  holds(`${counted(gold.length, 'study', 'studies')} reconciled. The gold export has the ${counted(chosen.length, 'accepted answer')}, each with its origin.`);
+}
+
 async function wholeReview(review, binaries, directory) {
   step('A second review, from import to completion');
   await createTeam(review, binaries, directory);
@@ -365,8 +386,10 @@ async function wholeReview(review, binaries, directory) {
   await drain(review, review.stage, (reviewer, study) => reviewStudy(review, reviewer, study));
   holds(`Extraction offers the included studies: ${counted(review.sessions.length, 'session')} completed.`);
   await changeForm(review);
+  holds('The reviewers update what their work lists show.');
+  await reconcile(review);
   for (const stage of [screening.id, review.stage]) expect(await completeStage(review, stage) === 'Completed', 'The stage should be Completed.');
-  holds('The reviewers update what their work lists show, and both stages are completed.');
+  holds('Both stages are completed.');
   for (const { id, screening: [{ voteCount, outcome }], forms } of await review.readAll(admin, `${path}/studies`)) {
     const [result, sessions] = isRelevant(review.studies.indexOf(id)) ? ['Included', 2] : ['Excluded', 0];
     expect(voteCount === 2 && outcome.finalResult === result && (forms[0]?.qualifying ?? 0) === sessions, `Study ${id} has the wrong counts.`);

@@ -20,6 +20,8 @@ static enum evd_ctl_exit stream(struct evd_ctl *ctl, enum evd_ctl_path what, con
     enum evd_ctl_exit status = evd_ctl_output_open(ctl, path, &output);
     if (status != EVD_CTL_DONE) return status;
     evd_ctl_progress_init(&progress, "Exporting", !mixes);
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_GOLD))
+        query = evd_text_print(&ctl->arena, "%s%cgold=true", query, query[0] == '\0' ? '?' : '&').bytes;
     call.path = evd_text_print(&ctl->arena, "%s%s", call.path, query).bytes;
     call.sink = &output.sink;
     call.progress = &progress;
@@ -71,7 +73,7 @@ static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_answers = {
     .name = "export answers",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(NDJSON) | EVD_CTL_TAKES(XLSX),
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NDJSON) | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export a form's completed answers as CSV, XLSX or NDJSON.",
     .details =
@@ -88,7 +90,7 @@ static enum evd_ctl_exit manifest(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_manifest = {
     .name = "export manifest",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(FORM),
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export the manifest as JSON: counts and the largest stamp.",
     .run = manifest,
@@ -101,7 +103,7 @@ static enum evd_ctl_exit series(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_series = {
     .name = "export series",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX),
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export a form's series as CSV or XLSX, one row for each point.",
     .run = series,

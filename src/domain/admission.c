@@ -4,6 +4,7 @@
 #include "evidenced/domain/claim.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
+#include "evidenced/domain/task.h"
 #include "evidenced/records/list.h"
 
 const struct evd_stage_rules *evd_workflow_stage(const struct evd_workflow *workflow, evd_uuid stage) {
@@ -124,6 +125,7 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
     if (slot.kind == EVD_SLOT_FORM && now_ms < rules->form->paused_until && !claimed)
         return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
     if (!is_unlocked(rules, study, arena)) return evd_outcome_of(EVD_STEP_LOCKED);
+    if (evd_task_admits(study, scope, reviewer)) return evd_ok();
     if (!claimed && !is_open_to_all(rules, study) &&
         !evd_uuids_contain(evd_stage_grantees(study, rules->stage->base.id, arena), reviewer))
         return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This study is not in an open batch or granted to you."));

@@ -7,6 +7,7 @@
 #include "../support/calls.h"
 #include "../support/extraction.h"
 #include "../support/publishing.h"
+#include "../support/reconciling.h"
 #include "../support/screening.h"
 #include "../support/typist.h"
 
@@ -241,7 +242,8 @@ static void pin_sessions(void) {
                        "get pinMap 1\n"
                        "get sessionDraft 1\n"
                        "get annotationRevision 1\n" /* the answers it judges */
-                       "scan formSession 1\n" ONE_STAGE "insert commandLedger 1\n"
+                       "scan formSession 1\n" ONE_STAGE "get taskEntry 1\n"
+                       "insert commandLedger 1\n"
                        "insert formSessionVersion 1\n"
                        "insert pinMap 1\n"
                        "replace study 1\n"
@@ -258,7 +260,8 @@ static void pin_sessions(void) {
                                             "get formSessionVersion 1\n"
                                             "get pinMap 1\n"
                                             "get sessionDraft 1\n"
-                                            "scan formSession 1\n" ONE_STAGE "insert commandLedger 1\n"
+                                            "scan formSession 1\n" ONE_STAGE "get taskEntry 1\n"
+                                            "insert commandLedger 1\n"
                                             "insert formSessionVersion 1\n"
                                             "insert pinMap 1\n"
                                             "replace study 1\n"
@@ -310,16 +313,17 @@ static void pin_fix_and_upgrade(void) {
              "get annotationHead 1\nget annotationRevision 1\n"
              "get annotationRevision 1\n" /* what it is now */
              "scan exposure 0\n");
-    struct reply fixed =
-        pin_in(g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
-               ADMISSION SESSION_READ "get annotationHead 1\n"
-                                      "get sessionDraft 1\n"
-                                      "get annotationRevision 1\n"
-                                      "scan formSession 1\n" TWO_STAGES "get form 1\n" VERSION_WRITTEN);
+    struct reply fixed = pin_in(
+        g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
+        ADMISSION SESSION_READ "get annotationHead 1\n"
+                               "get sessionDraft 1\n"
+                               "get annotationRevision 1\n"
+                               "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN);
     extraction_publish_again(&house, g.form);
-    struct reply upgraded = pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),
-                                   ADMISSION "get formVersion 1\n" SESSION_READ "get sessionDraft 1\n"
-                                             "scan formSession 1\n" TWO_STAGES "get form 1\n" VERSION_WRITTEN);
+    struct reply upgraded =
+        pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),
+               ADMISSION "get formVersion 1\n" SESSION_READ "get sessionDraft 1\n"
+                         "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN);
     reply_done(&upgraded);
     reply_done(&fixed);
     free(base);
@@ -356,7 +360,7 @@ static void pin_exposures(void) {
                              "get membership 1\nget commandLedger 1\nget form 1\nget study 1\nget formSession 1\n"
                              "get formSessionVersion 1\nget pinMap 1\nget sessionDraft 1\n"
                              "get stage 1\n" /* named by the session only */
-                             "scan formSession 2\n" TWO_STAGES "get form 1\n" VERSION_WRITTEN);
+                             "scan formSession 2\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN);
     reply_done(&freed);
     free(base);
     reply_done(&own);
@@ -505,6 +509,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_drafts();
     bulk_run_all(&house, mark_pinned);
     publishing_run_all(&house, screening_run_all(&house, mark_pinned), mark_pinned);
+    reconciling_run_all(&house, mark_pinned);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(is_pinned(table[i]), "the budget of %s is nowhere", table[i]->name);
     house_close(&house);
@@ -517,23 +522,24 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
     struct reply warm = save_answers(2, 1, NULL, 1, "the definition is cached now");
     calls_watch(&house);
     struct reply reply = save_answers(1, 2, NULL, 3, "a");
-    ck_assert_str_eq(calls_watched(&house), "get membership 1\n"
-                                            "get commandLedger 1\n"
-                                            "get form 1\n"
-                                            "get stage 1\n"
-                                            "get study 1\n"
-                                            "get formSession 1\n"
-                                            "get annotationHead 3\n"
-                                            "get sessionDraft 1\n"
-                                            "get stage 1\n"
-                                            "scan formSession 1\n" TWO_STAGES "insert commandLedger 1\n"
-                                            "insert formSession 1\n"
-                                            "insert formSessionVersion 1\n"
-                                            "insert pinMap 1\n"
-                                            "insert annotationHead 3\n"
-                                            "insert annotationRevision 3\n"
-                                            "insert sessionDraft 1\n"
-                                            "replace study 1\n");
+    ck_assert_str_eq(calls_watched(&house),
+                     "get membership 1\n"
+                     "get commandLedger 1\n"
+                     "get form 1\n"
+                     "get stage 1\n"
+                     "get study 1\n"
+                     "get formSession 1\n"
+                     "get annotationHead 3\n"
+                     "get sessionDraft 1\n"
+                     "get stage 1\n"
+                     "scan formSession 1\n" TWO_STAGES "get taskEntry 1\ninsert commandLedger 1\n"
+                     "insert formSession 1\n"
+                     "insert formSessionVersion 1\n"
+                     "insert pinMap 1\n"
+                     "insert annotationHead 3\n"
+                     "insert annotationRevision 3\n"
+                     "insert sessionDraft 1\n"
+                     "replace study 1\n");
     reply_done(&reply);
     reply_done(&warm);
     house_close(&house);

@@ -7,6 +7,7 @@
 #include "../support/bulk_commands.h"
 #include "../support/imports.h"
 #include "../support/publishing.h"
+#include "../support/reconciling.h"
 #include "../support/screening.h"
 #include "../support/scripted_store.h"
 #include "../support/shared.h"
@@ -265,6 +266,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     import();
     bulk_run_all(&house, NULL);
     publishing_run_all(&house, screening_run_all(&house, NULL), NULL);
+    reconciling_run_all(&house, NULL);
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);
     (void)printf("memory: %zu commands, %lu calls, %lu without memory\n", count, runs, failures);

@@ -3,6 +3,7 @@
  */
 #include "../support/behind.h"
 #include "../support/extraction.h"
+#include "../support/reconciling.h"
 #include "../support/screening.h"
 #include "../support/scripted_store.h"
 
@@ -249,6 +250,7 @@ END_TEST
 
 static char *body_of(const struct evd_command *command, const char *base) {
     char *body = screening_body(command);
+    if (body == NULL) body = reconciling_body(command);
     if (body != NULL) return body;
     if (command == &evd_command_correct_study) return strdup("{\"metadataVersion\":0,\"set\":{\"title\":\"T\"}}");
     struct extraction where = extraction_of_house(&house);
@@ -327,7 +329,8 @@ START_TEST(every_command_that_writes_a_study_has_its_lane_and_drafts_and_views_h
     const struct evd_command *const *table = evd_command_table(&count);
     for (size_t i = 0; i < count; i++) {
         bool beside = table[i]->scope == EVD_WRITES_DRAFTS || table[i]->scope == EVD_WRITES_EXPOSURES;
-        beside |= table[i]->scope == EVD_WRITES_LOCKS;                /* a waiter must not block the study's lane */
+        beside |= table[i]->scope == EVD_WRITES_LOCKS; /* a waiter must not block the study's lane */
+        beside |= table[i] == &evd_command_put_reconciliation_draft;
         bool writes = table[i]->commit != EVD_COMMIT_READ && !beside; /* something of the study's own */
         bool on_study = writes && strstr(table[i]->path, "{study}") != NULL;
         ck_assert_msg((table[i]->lanes != NULL) == on_study, "%s", table[i]->name);

@@ -85,6 +85,11 @@ const rights: [Role[], string[]][] = [
   ]],
   [['reviewer'], ['nextStudy', 'claimStudy', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'completeAndDecide', 'duplicateUnit']],
   [['admin', 'reconciler'], ['listClaims', 'listConflicts', 'listOutcomes', 'adjudicate']],
+  [['admin', 'reconciler'], ['listTasks', 'listOwnTasks', 'nextTask', 'startTask', 'releaseTask', 'getComparison', 'putReconciliationDraft', 'saveReconciliation', 'completeReconciliation', 'requestReview']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getGold', 'raiseQuery', 'listQueries']], // further limits: gold.test.ts
+  [['admin', 'reconciler', 'queryReviewer'], ['claimQuery', 'resolveQuery']],
+  [['admin'], ['assignTask', 'approveUnanimous']],
+  [['reviewer'], ['listRequestedReviews']],
   [['admin'], ['releaseClaim', 'openBatch', 'listPoolEvents', 'createProfile', 'editProfile', 'publishProfile']],
   [['reviewer'], [
     'save', 'complete', 'withdraw', 'fix', 'upgrade', 'recordExposures', 'getDraft', 'putDraft', 'patchDraft', 'discardDraft', 'renewDraftLease', 'takeOverDraft',

@@ -99,14 +99,14 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_list_pool_events, 0, 4, NULL);
     step(&run, &evd_command_decide, 2, 15, json_of("{'profileVersion':1,'decision':'exclude'}"));
     struct quoted first = quote(imports_id(&run.last, "decisionId")), stage = quote(run.ids.stage);
-    step(&run, &evd_command_complete_and_decide, 1, 29, json_of(COMPLETE_AND_DECIDE, stage.text));
+    step(&run, &evd_command_complete_and_decide, 1, 30, json_of(COMPLETE_AND_DECIDE, stage.text));
     struct quoted second = quote(imports_id(&run.last, "decisionId"));
     struct quoted base =
         quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));
-    step(&run, &evd_command_duplicate_unit, 1, 26, json_of(DUPLICATE, stage.text, base.text));
+    step(&run, &evd_command_duplicate_unit, 1, 28, json_of(DUPLICATE, stage.text, base.text));
     step(&run, &evd_command_list_work, 1, 6, NULL);
     step(&run, &evd_command_list_conflicts, 0, 5, NULL);
-    step(&run, &evd_command_adjudicate, 0, 15, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
+    step(&run, &evd_command_adjudicate, 0, 16, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
     reply_done(&run.last);

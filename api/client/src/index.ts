@@ -21,6 +21,7 @@ export { Operations, type ImportOptions, type OperationResult, type OperationVie
 export { StudyLocks, type LockResult, type StudyPath } from './locks.js';
 export { watchPage } from './page.js';
 export { ReadFailed, Reads, type Read, type ReadResult } from './reads.js';
+export { Reconciliation } from './reconciliation.js';
 export {
   type AnswerOf, type AnyProblem, type OperationOf, type PathOf, type ProblemOf, type RequestOf, type Schemas,
   type components, type operations, type paths,

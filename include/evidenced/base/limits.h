@@ -60,7 +60,9 @@
 #define EVD_LIMIT_PINS              10000
 #define EVD_LIMIT_SUMMARY_FORMS     64
 #define EVD_LIMIT_SUMMARY_MEMBERS   200
-#define EVD_LIMIT_SESSION_HEADS     400 /* sessions on one study's form, withdrawn ones included */
+#define EVD_LIMIT_SESSION_HEADS     400   /* sessions on one study's form, withdrawn ones included */
+#define EVD_LIMIT_OPEN_QUERIES      100   /* on one study's form */
+#define EVD_LIMIT_COMPARED_ANSWERS  30000 /* of all candidates of a task */
 #define EVD_LIMIT_EXPOSURES         2000
 #define EVD_LIMIT_DRAFT_COPIES      8     /* kept at once for one session; a Save's own comes on top */
 #define EVD_LIMIT_DRAFT_LEASE_MS    90000 /* how long a tab holds a draft it does not touch */

@@ -18,6 +18,7 @@ struct evd_study_update {
     bool stale;                            /* `before` was evaluated under older definitions */
     evd_uuid decision;                     /* the decision this command applied, for the outcome's history */
     const struct evd_pool_entry **entries; /* as stored, by stage of the workflow */
+    const struct evd_task_entry **task_entries; /* as stored, by form of `before` */
 };
 
 /** Every stage of the project with its settings, form, profiles and pool. One scan and at most two gets. */

@@ -20,7 +20,8 @@ struct evd_writes;
 /* The ids a path may name, as `{project}`. Append new ones: the order is part of the idempotency digest. */
 /* clang-format off */
 #define EVD_PATH_IDS(X) \
-    X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change)
+    X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change) \
+    X(concern)
 /* clang-format on */
 
 struct evd_ids {

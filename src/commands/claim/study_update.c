@@ -1,4 +1,5 @@
 #include "commands/claim/claim.h"
+#include "commands/gold/gold.h"
 #include "evidenced/domain/screening.h"
 
 enum { USUAL_STAGES = 32 };
@@ -67,12 +68,15 @@ static size_t want_sources(struct evd_call *call, struct evd_study_update *updat
                      &update->entries[i]);
     for (size_t i = 0; i < summary->forms.count; i++)
         EVD_WANT(call, FORM, summary->forms.items[i].form, &sources->forms[i]);
+    update->task_entries = EVD_NEW_ARRAY(arena, const struct evd_task_entry *, summary->forms.count);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        EVD_WANT(call, TASK_ENTRY, evd_task_id(study, summary->forms.items[i].form), &update->task_entries[i]);
     for (size_t i = 0; i < summary->profiles.count; i++)
         EVD_WANT(call, PROFILE, summary->profiles.items[i].profile, &sources->profiles[i]);
     for (size_t i = 0; i < summary->claims.count; i++)
         if (summary->claims.items[i].expires_at <= call->now_ms)
             evd_claim_want_draft(call, study, &summary->claims.items[i], &sources->drafts[i]);
-    return workflow->count + summary->forms.count + summary->profiles.count + summary->claims.count;
+    return workflow->count + summary->forms.count * 2 + summary->profiles.count + summary->claims.count;
 }
 
 static size_t want_sessions(struct evd_call *call, const struct evd_study *study, struct sources *sources) {
@@ -169,6 +173,7 @@ void evd_pool_entry_write(struct evd_call *call, const struct evd_pool_entry *st
 
 void evd_study_update_write(struct evd_call *call, const struct evd_study_update *update) {
     write_outcomes(call, update);
+    evd_tasks_update(call, update);
     EVD_REPLACE_RECORD(call, study, update->study);
     for (size_t i = 0; i < update->workflow->count; i++) {
         const struct evd_stage_rules *rules = &update->workflow->stages[i];

@@ -81,7 +81,7 @@ enums:
   completed_policy: "`keepCounted`: it still counts towards the target. `needsUpdating`: it does not count, and its reviewer is asked to update it. `notCounted`: it does not count."
   incomplete_policy: "`keep`: nothing changes. `needsUpdating`: its reviewer is asked to move to the new version."
   question_change_kind: How a question differs between two versions.
-  blocker_kind: "An unsaved `draft`, a live `claim`, an `incomplete` session, one that `needsUpdating`, a screening `conflict`, or an open `changeRequest`."
+  blocker_kind: "An unsaved `draft`, a live `claim`, an `incomplete` session, one that `needsUpdating`, a screening `conflict`, unfinished `reconciliation`, or an open `changeRequest`."
   definition_event_kind: "What happened. `forceCompleted`: the stage was completed despite blockers."
 
 types:

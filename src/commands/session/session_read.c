@@ -60,6 +60,7 @@ static void want_keeping(struct evd_call *call, struct evd_session_reads *read, 
 
 /* Most Saves change no state or standing, and so no pool entry. They skip reading the other stages. */
 static bool is_routine(const struct evd_session_reads *read, struct evd_session_bases bases) {
+    if (evd_summary_of(read->study)->tasks.count > 0) return false; /* a new version may reopen a task */
     return read->scopes.code == EVD_OK && !bases.decides && evd_session_has_place(read->session) &&
            read->session->state.value == (int)bases.state && read->session->pinned_form_version == bases.form_version &&
            evd_summary_is_current(evd_summary_find(read->study->summary, read->form->base.id), read->form);

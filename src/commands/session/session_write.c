@@ -1,6 +1,7 @@
 #include "commands/session/session.h"
 #include "evidenced/base/canary.h"
 #include "evidenced/domain/summary.h"
+#include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
 
 /* The new head of the session: made by the first version, replaced by later ones. */
@@ -29,6 +30,9 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
 
 /* Reads and exports leave no trace, so a client cannot vouch for a caller whose role shows colleagues' answers. */
 static bool could_read_others(const struct evd_call *call, const struct evd_session_reads *read) {
+    if (!evd_uuid_is_nil(evd_task_find(read->study, call->ids.form)->gold) &&
+        evd_gold_is_visible(read->study, call->ids.form, call->membership))
+        return true;
     if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS)) return false;
     for (size_t i = 0; i < read->session_count; i++)
         if (read->sessions[i]->version_seq > 0 && !evd_uuid_equal(read->sessions[i]->author, read->author)) return true;
@@ -57,6 +61,7 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .draft_etag = read->draft == NULL ? 0 : read->draft->etag,
         .pin_count = (int64_t)outcome->pins.count,
         .changed_count = (int64_t)evd_pins_changed(read->base_pins, outcome->pins),
+        .questioned = evd_uuids_contain(evd_task_find(read->study, call->ids.form)->questioned, read->author),
         .exposures_declared = declared,
         .exposures_declared_so_far =
             declared && (read->base_version == NULL || read->base_version->exposures_declared_so_far),

@@ -5,6 +5,7 @@
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
+#include "evidenced/domain/task.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 
@@ -68,6 +69,8 @@ static void check_study(struct evd_call *call, struct evd_phase_step *step, cons
     const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
     if (outcome != NULL && outcome->final.value == EVD_SCREENING_CONFLICT)
         block(call, step, EVD_BLOCKER_CONFLICT, study->base.id, evd_uuid_nil());
+    if (evd_task_blocks_completion(study, rules->settings->form))
+        block(call, step, EVD_BLOCKER_RECONCILIATION, study->base.id, evd_uuid_nil());
     const struct evd_form_summary *entry = evd_summary_find(summary, rules->settings->form);
     for (size_t i = 0; entry != NULL && i < entry->members.count; i++) {
         const struct evd_summary_member *member = &entry->members.items[i];

@@ -58,13 +58,14 @@ static void series_derive(struct evd_call *call) {
 const struct evd_command evd_command_export_answers_csv = {
     EXPORT("ExportAnswersCsv", "answers.csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_EXPORT_CSV_QUERY,
+    .query = EVD_QUERY(&evd_parameter_spreadsheet, &evd_parameter_bom, &evd_parameter_gold),
     .derive = csv_derive,
 };
 
 const struct evd_command evd_command_export_answers_ndjson = {
     EXPORT("ExportAnswersNdjson", "answers.ndjson"),
     .content_type = EVD_EXPORT_NDJSON_TYPE,
+    .query = EVD_QUERY(&evd_parameter_gold),
     .answer = &evd_type_export_record,
     .derive = ndjson_derive,
 };
@@ -72,13 +73,13 @@ const struct evd_command evd_command_export_answers_ndjson = {
 const struct evd_command evd_command_export_series_csv = {
     EXPORT("ExportSeriesCsv", "series.csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_EXPORT_CSV_QUERY,
+    .query = EVD_QUERY(&evd_parameter_spreadsheet, &evd_parameter_bom, &evd_parameter_gold),
     .derive = series_derive,
 };
 
 const struct evd_command evd_command_export_manifest = {
     EXPORT("ExportManifest", "manifest.json"),
-    .query = EVD_EXPORT_CSV_QUERY,
+    .query = EVD_QUERY(&evd_parameter_spreadsheet, &evd_parameter_bom, &evd_parameter_gold),
     .answer = &evd_type_export_manifest,
     .derive = evd_export_manifest_derive,
 };
@@ -86,11 +87,13 @@ const struct evd_command evd_command_export_manifest = {
 const struct evd_command evd_command_export_answers_xlsx = {
     EXPORT("ExportAnswersXlsx", "answers.xlsx"),
     .content_type = EVD_EXPORT_XLSX_TYPE,
+    .query = EVD_QUERY(&evd_parameter_gold),
     .derive = csv_derive,
 };
 
 const struct evd_command evd_command_export_series_xlsx = {
     EXPORT("ExportSeriesXlsx", "series.xlsx"),
     .content_type = EVD_EXPORT_XLSX_TYPE,
+    .query = EVD_QUERY(&evd_parameter_gold),
     .derive = series_derive,
 };

@@ -39,6 +39,7 @@ struct evd_export {
         size_t item; /* the next */
     } open;          /* the version that is half written; nil: none */
     bool headed;     /* the file's head is written */
+    bool is_gold;
     struct evd_export_sheet sheet;
     struct evd_export_summary *summary; /* the manifest's; else NULL */
 };
@@ -82,6 +83,15 @@ void evd_export_pass(struct evd_export *export, struct evd_export_page *page);
 
 /** At the end of a run that wrote sessions: is there another? */
 bool evd_export_goes_on(struct evd_export *export, const struct evd_export_page *page);
+
+extern const struct evd_parameter evd_parameter_gold;
+
+/** For an export of gold: fill page->heads, and each entry's version. Both read. */
+void evd_export_scan_gold(struct evd_call *call, struct evd_scan scan, struct evd_export_page *page);
+void evd_export_read_gold(struct evd_call *call, struct evd_export_page *page);
+
+/** The origins of a row's gold answers, laid out like its notes. */
+struct evd_text evd_export_origins(const struct evd_dataset_row *row, struct evd_arena *arena);
 
 /** One piece of a file. */
 void evd_export_write(struct evd_call *call, const struct evd_export_format *format);

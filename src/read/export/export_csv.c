@@ -70,6 +70,7 @@ static void csv_head(const struct evd_export *export, struct evd_buffer *out) {
             evd_sheet_text(&writer, evd_dataset_column_name(question, &question->options[o], out->arena));
     }
     evd_sheet_text(&writer, EVD_TEXT("answers/notes"));
+    if (export->is_gold) evd_sheet_text(&writer, EVD_TEXT("answers/origins"));
     evd_sheet_end_row(&writer);
 }
 
@@ -91,6 +92,7 @@ static void csv_item(const struct evd_export *export, const struct evd_export_en
             evd_sheet_number(&writer, export->cells[column++]);
     }
     evd_sheet_text(&writer, evd_dataset_notes(row, out->arena));
+    if (export->is_gold) evd_sheet_text(&writer, evd_export_origins(row, out->arena));
     evd_sheet_end_row(&writer);
 }
 

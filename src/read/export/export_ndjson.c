@@ -46,6 +46,7 @@ static void write_answer(const struct evd_annotation_revision *revision, struct 
                                        .stamp = revision->base.stamp};
     answer.path.items = revision->path.items;
     answer.path.count = revision->path.count;
+    answer.origin = revision->origin;
     evd_json_write(&evd_type_export_answer, &answer, out);
 }
 

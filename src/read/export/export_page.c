@@ -25,6 +25,7 @@ static struct evd_export *begin(struct evd_call *call, const struct evd_form *fo
     export->form_name = evd_text_copy(call->arena, form->name);
     export->published_seq = export->unread_seq = form->published_seq;
     evd_sheet_init(&export->sheet, call);
+    export->is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0;
     call->stream.carried = export;
     return export;
 }
@@ -66,7 +67,10 @@ static void scan_heads(struct evd_call *call, const struct evd_export *export, s
         scan.after = after;
         scan.after_id = export->after_session;
     }
-    evd_reader_scan(call, &scan, &page->heads, &page->head_count);
+    if (export->is_gold)
+        evd_export_scan_gold(call, scan, page);
+    else
+        evd_reader_scan(call, &scan, &page->heads, &page->head_count);
     page->ends = page->head_count < scan.limit;
     page->entries = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_export_entry, page->head_count);
     for (size_t i = 0; i < page->head_count; i++) {
@@ -124,10 +128,12 @@ static void read_sessions(struct evd_call *call, const struct evd_export *export
     else
         reopen(call, export, page);
     for (size_t i = 0; i < page->count; i++) {
-        EVD_WANT(call, FORM_SESSION_VERSION, page->entries[i].version_id, &page->entries[i].version);
+        if (!export->is_gold)
+            EVD_WANT(call, FORM_SESSION_VERSION, page->entries[i].version_id, &page->entries[i].version);
         EVD_WANT(call, STUDY, page->entries[i].study_id, &page->entries[i].study);
     }
     evd_reader_fetch(call);
+    if (export->is_gold) evd_export_read_gold(call, page);
     cut_to_pins(export, page);
     if (page->corrupt) return;
     for (size_t i = 0; i < page->count; i++)

@@ -191,7 +191,7 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _", "key token project member form policy stage change definition operation fence profile conflict "
+    {"evidencectl _", "key token project member form policy stage change definition operation fence task query profile conflict "
                       "claim batch import export bulk-update session history "
                       "draft lock homes backup "
                       "restore verify indexes"},
