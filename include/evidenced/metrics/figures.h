@@ -59,6 +59,9 @@ void evd_figures_retries(struct evd_figures *figures, size_t command, unsigned c
 /** Count a stamp that was refused because of this host's clock. */
 void evd_figures_drift(struct evd_figures *figures);
 
+/** result: an enum evd_mail_result. */
+void evd_figures_mail(struct evd_figures *figures, size_t result);
+
 /** Prometheus' text format. */
 void evd_figures_render(const struct evd_figures *figures, struct evd_buffer *buffer);
 

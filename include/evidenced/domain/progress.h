@@ -1,0 +1,25 @@
+/* Stage statistics: what a study contributes, and how contributions add up. Pure. */
+#ifndef EVIDENCED_DOMAIN_PROGRESS_H
+#define EVIDENCED_DOMAIN_PROGRESS_H
+
+#include "evidenced/base/arena.h"
+#include "evidenced/records/dictionary.h"
+
+/** Depends on the stored summary alone, not on any stage. NULL and removed studies give key 0 and count nowhere. */
+struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, struct evd_arena *arena);
+
+bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b);
+
+/** A mutable copy of `stored`. Empty, covering no study, when that is NULL or was counted under other settings. */
+struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored,
+                                           const struct evd_settings_version *settings, struct evd_arena *arena);
+
+/** Add or subtract an entry. One beyond `counted_to` is ignored, because the recount will read its study. */
+void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_settings_version *settings,
+                      const struct evd_progress_entry *entry, struct evd_arena *arena);
+
+static inline bool evd_totals_are_complete(const struct evd_stage_totals *totals) {
+    return totals->counted_to == INT64_MAX;
+}
+
+#endif

@@ -1,0 +1,27 @@
+/* Sends due mail by SMTP on its own thread, so that a slow server holds no worker. */
+#ifndef EVIDENCED_EFFECTS_MAILER_H
+#define EVIDENCED_EFFECTS_MAILER_H
+
+#include "evidenced/effects/dispatch.h"
+
+struct evd_clock;
+struct evd_mailer;
+
+/* `from` is borrowed until the mailer is closed; the other strings are copied. An unused string is empty. */
+struct evd_mailer_options {
+    struct evd_runtime *runtime;
+    const struct evd_clock *clock;
+    const char *url, *from, *user, *password, *ca_file;
+    bool requires_tls;
+    /* After each attempt. `error` is static and holds no address; `status` is the last SMTP status, or 0. */
+    void (*attempted)(void *self, const struct evd_mail *mail, const char *error, long status);
+    void *self;
+};
+
+/** NULL when there is no memory or thread for it. */
+struct evd_mailer *evd_mailer_open(const struct evd_mailer_options *options);
+
+/** Aborts a transfer within about a second; it is retried later. Close it before the runtime. */
+void evd_mailer_close(struct evd_mailer *mailer);
+
+#endif

@@ -1,0 +1,38 @@
+/*
+ * Stage statistics. Commands insert pending entries and never write the totals, so they cannot conflict on them.
+ *
+ * In every snapshot, a stage's totals plus the pending entries equal a count of its studies up to `counted_to`. A
+ * recount extends that range in a snapshot whose pending entries it has all applied, so it needs no fence.
+ */
+#ifndef EVIDENCED_EFFECTS_STATISTICS_H
+#define EVIDENCED_EFFECTS_STATISTICS_H
+
+#include "evidenced/domain/progress.h"
+#include "evidenced/runtime/call.h"
+
+enum {
+    EVD_RECOUNT_STUDIES = 500,
+    EVD_PENDING_READ = 8192, /* pending records that a view applies at most */
+};
+
+struct evd_pending {
+    const struct evd_pending_progress *const *records;
+    size_t count;
+    bool more;
+};
+
+/** In derive, after the study is written. `before` is NULL for a new study. Writes nothing if no count changes. */
+void evd_statistics_record(struct evd_call *call, const struct evd_study *before, const struct evd_study *after);
+
+/** Fetches, then reads the project's oldest pending records. */
+struct evd_pending evd_statistics_pending(struct evd_call *call, size_t limit);
+
+/** The stored totals (NULL: none) with the pending entries applied, as a mutable copy. */
+struct evd_stage_totals *evd_statistics_fold(struct evd_call *call, const struct evd_stage_totals *stored,
+                                             const struct evd_settings_version *settings, struct evd_pending pending);
+
+/** Read and count the next EVD_RECOUNT_STUDIES studies. All pending entries must have been applied. */
+void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *totals,
+                            const struct evd_settings_version *settings);
+
+#endif

@@ -1,0 +1,99 @@
+tags:
+  Progress and notices: How far a stage is, what needs a person, and hints that something changed.
+
+operations:
+  GetProgress:
+    tag: Progress and notices
+    summary: Get a stage's progress
+    description: |
+      Totals by state and outcome, and per reviewer. When `complete` is true they include every command that has
+      returned. Administrators get every reviewer's row; others get their own.
+    response: {complete: true, studies: 120, screening: null, extraction: {untouched: 80, inProgress: 10, ready: 30}, reviewers: []}
+  RebuildProgress:
+    tag: Progress and notices
+    summary: Recount a stage's progress
+    description: |
+      Discards the stored totals. They are recounted in the background while work continues.
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 1}
+  ListInbox:
+    tag: Progress and notices
+    summary: List your notices
+    description: |
+      The caller's notices in this project, newest first, with the unread count.
+    query: {unread: Only notices that are not marked as read.}
+    response: {items: [{id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, kind: stageCompleted, message: A stage was completed, subjectId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, studyId: null, at: "2026-03-01T09:00:00.000Z", read: false, resolved: false}], next: null, unread: 1}
+  MarkRead:
+    tag: Progress and notices
+    summary: Mark notices as read
+    description: |
+      Ids that are not the caller's unread notices are ignored, so the request is safe to repeat.
+    request: {ids: [7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c]}
+    response: {marked: 1}
+  GetMailPreference:
+    tag: Progress and notices
+    summary: Get your mail preference
+    description: |
+      Whether the caller's notices are also mailed. It applies to all their projects.
+    response: {available: true, enabled: true, address: ada@example.org}
+  SetMailPreference:
+    tag: Progress and notices
+    summary: Turn mail on or off
+    description: |
+      Turning it on stores the token's `email` claim; repeat that when the address changes. Turning it off deletes the address.
+    request: {enabled: false}
+    response: {available: true, enabled: false, address: null}
+  StreamEvents:
+    tag: Progress and notices
+    summary: Follow changes
+    description: |
+      Server-sent events that say what to read again: `refetch` (always first), `inbox`, `session`, `presence` and, for
+      administrators, `operation`. The stream ends with the token or the membership. It needs HTTP/1.1.
+    query: {study: The study to send `session` and `presence` events for.}
+    response: "event: refetch\ndata: {}\n\n"
+
+enums:
+  notice_kind: What a notice reports.
+
+types:
+  stage_progress:
+    description: How far a stage is.
+    members:
+      complete: False while a recount or a backlog makes the numbers partial. Request them again shortly.
+      studies: Studies that are not removed and, if the stage requires it, are included by the earlier profile.
+      screening: Null when the stage has no profile.
+      extraction: Null when the stage has no form.
+      reviewers: Reviewers with work on these studies, by id.
+  screening_progress:
+    description: Studies by screening outcome.
+    members: {untouched: No vote yet., pending: More votes are needed., conflict: The votes disagree and the study is not decided., included: Finally included., excluded: Finally excluded.}
+  extraction_progress:
+    description: Studies by the state of the form. A stage that also screens counts only those it included.
+    members: {untouched: No saved session., inProgress: Below the target., ready: The target of qualifying sessions is met.}
+  reviewer_progress:
+    description: One reviewer's work.
+    members: {included: Votes to include., excluded: Votes to exclude., incomplete: Sessions saved but not completed., completed: Completed sessions that count., needsUpdating: Votes and completed sessions that stopped counting after a publication.}
+  notice_view:
+    description: Something that concerns the caller.
+    members:
+      id: The notice's id.
+      kind: What happened.
+      message: The kind as an English sentence.
+      subjectId: The stage, form, profile, task, query, change request or operation concerned.
+      at: When it reached the inbox.
+      read: The caller marked it as read.
+      resolved: Somebody has dealt with its subject.
+  inbox_page:
+    description: A page of notices.
+    members: {unread: How many of the newest 500 unread notices are not resolved.}
+  mark_read_request:
+    description: Notices to mark as read.
+    members: {ids: Their ids.}
+  mark_read_receipt:
+    description: The result of marking notices.
+    members: {marked: How many were unread until now.}
+  mail_preference_request:
+    description: A new mail preference.
+    members: {enabled: Whether to mail notices.}
+  mail_preference:
+    description: A person's mail preference.
+    members: {available: The service has a mail server., enabled: The person wants mail., address: Where it goes.}

@@ -1,0 +1,91 @@
+/* The writers of stage totals: the periodic fold, and the request for a recount. */
+#include "commands/support.h"
+#include "evidenced/commands/study_update.h"
+#include "evidenced/effects/statistics.h"
+#include "evidenced/operation/job.h"
+
+enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000 };
+
+struct fold {
+    struct evd_pending pending;
+    struct evd_stage_totals **changed;
+    size_t count;
+    bool again;
+};
+
+static void fold_read(struct evd_call *call) {
+    struct fold *fold = EVD_CALL_STATE(call, fold);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    const struct evd_stage_totals **stored =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_stage_totals *, workflow->count);
+    fold->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_totals *, workflow->count);
+    for (size_t i = 0; i < workflow->count; i++)
+        EVD_WANT(call, STAGE_TOTALS, workflow->stages[i].stage->base.id, &stored[i]);
+    fold->pending = evd_statistics_pending(call, FOLD_RECORDS);
+    fold->again = fold->pending.more;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_settings_version *settings = workflow->stages[i].settings;
+        struct evd_stage_totals *totals = evd_statistics_fold(call, stored[i], settings, fold->pending);
+        bool recounts = !fold->again && !evd_totals_are_complete(totals); /* one stage per run */
+        if (recounts) evd_statistics_recount(call, totals, settings);
+        fold->again |= recounts;
+        /* Even unchanged totals are written with a fold, so that it conflicts with another daemon's recount. */
+        if (recounts || fold->pending.count > 0) fold->changed[fold->count++] = totals;
+    }
+}
+
+static void fold_derive(struct evd_call *call) {
+    const struct fold *fold = call->state;
+    for (size_t i = 0; i < fold->count; i++)
+        EVD_PUT_RECORD(call, stage_totals, fold->changed[i]);
+    for (size_t i = 0; i < fold->pending.count; i++)
+        EVD_DELETE_RECORD(call, pending_progress, fold->pending.records[i]);
+    call->receipt = EVD_TEXT("{}");
+    evd_job_run_of(call)->again = fold->again;
+}
+
+static const struct evd_command fold_statistics = {EVD_JOB_COMMAND("FoldStatistics"),
+                                                   .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES, .read = fold_read,
+                                                   .derive = fold_derive};
+
+const struct evd_job evd_job_fold_statistics = {
+    .command = &fold_statistics, .period_ms = FOLD_PERIOD_MS, .per_project = true};
+
+struct rebuild {
+    const struct evd_stage *stage;
+    const struct evd_stage_totals *totals;
+};
+
+static void rebuild_read(struct evd_call *call) {
+    struct rebuild *state = EVD_CALL_STATE(call, rebuild);
+    EVD_WANT(call, STAGE, call->ids.stage, &state->stage);
+    EVD_WANT(call, STAGE_TOTALS, call->ids.stage, &state->totals);
+}
+
+static struct evd_outcome rebuild_refuse(struct evd_call *call) {
+    const struct rebuild *state = call->state;
+    return evd_outcome_of(state->stage == NULL ? EVD_NOT_FOUND : EVD_OK);
+}
+
+static void rebuild_derive(struct evd_call *call) {
+    const struct rebuild *state = call->state;
+    if (state->totals != NULL) {
+        struct evd_stage_totals *totals = EVD_CHANGE(call, stage_totals, state->totals);
+        totals->fingerprint = totals->base.id; /* matches no settings */
+        EVD_REPLACE_RECORD(call, stage_totals, totals);
+    }
+    evd_receipt_of_record(call, &state->stage->base);
+}
+
+const struct evd_command evd_command_rebuild_progress = {
+    .name = "RebuildProgress",
+    .method = EVD_COMMAND_POST,
+    .path = "/v1/projects/{project}/stages/{stage}/progress/rebuild",
+    .needs = EVD_CAN_ADMINISTER,
+    .commit = EVD_COMMIT_TXN,
+    .scope = EVD_WRITES_DEFINITIONS,
+    .answer = &evd_type_record_receipt,
+    .read = rebuild_read,
+    .refuse = rebuild_refuse,
+    .derive = rebuild_derive,
+};

@@ -1,0 +1,62 @@
+/* The daemon's mailer: its options, log lines and metric. No address is ever logged. */
+#include "daemon_private.h"
+
+#include "evidenced/domain/notice.h"
+#include "evidenced/effects/mailer.h"
+
+enum { PASSWORD_BYTES = 4096 };
+
+static void on_attempted(void *self, const struct evd_mail *mail, const char *error, long status) {
+    static const char *const events[EVD_MAIL_RESULT_COUNT] = {"mail-sent", "mail-failed", "mail-abandoned"};
+    const struct evd_daemon *daemon = self;
+    const struct evd_log_field fields[] = {
+        EVD_LOG_FIELD_UUID("project", mail->intent->project), EVD_LOG_FIELD_UUID("notice", mail->intent->base.id),
+        EVD_LOG_FIELD_I64("attempt", mail->intent->attempts), EVD_LOG_FIELD_I64("smtp_status", status),
+        EVD_LOG_FIELD_TEXT("error", evd_text_from(error))};
+    bool sent = mail->result == EVD_MAIL_SENT;
+    evd_figures_mail(daemon->figures, mail->result);
+    evd_log_event(daemon->log, sent ? EVD_LOG_INFO : EVD_LOG_WARN, events[mail->result], fields,
+                  sizeof fields / sizeof *fields - (sent ? 1 : 0));
+}
+
+static bool read_password(const char *path, char ret_password[PASSWORD_BYTES]) {
+    FILE *file = fopen(path, "re");
+    if (file == NULL) return false;
+    bool found = fgets(ret_password, PASSWORD_BYTES, file) != NULL;
+    (void)fclose(file);
+    if (found) ret_password[strcspn(ret_password, "\r\n")] = '\0';
+    return found;
+}
+
+bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+    enum { STARTTLS, IMPLICIT_TLS, NO_TLS }; /* the words of smtp-tls */
+    const struct evd_config *config = daemon->config;
+    const char *server = evd_config_text(config, EVD_CONFIG_SMTP_SERVER).bytes;
+    const char *password_file = evd_config_text(config, EVD_CONFIG_SMTP_PASSWORD_FILE).bytes;
+    unsigned tls = evd_config_choice(config, EVD_CONFIG_SMTP_TLS);
+    char password[PASSWORD_BYTES] = "", url[2 * EVD_MAIL_ADDRESS_BYTES];
+    const struct evd_mailer_options options = {.runtime = daemon->runtime,
+                                               .clock = daemon->clock,
+                                               .url = url,
+                                               .from = evd_config_text(config, EVD_CONFIG_SMTP_FROM).bytes,
+                                               .user = evd_config_text(config, EVD_CONFIG_SMTP_USER).bytes,
+                                               .password = password,
+                                               .ca_file = evd_config_text(config, EVD_CONFIG_SMTP_CA_FILE).bytes,
+                                               .requires_tls = tls != NO_TLS,
+                                               .attempted = on_attempted,
+                                               .self = daemon};
+    if (server[0] == '\0') return true;
+    if (strpbrk(server, "/@?# ") != NULL || strchr(server, ':') == NULL || strlen(server) > EVD_MAIL_ADDRESS_BYTES)
+        return evd_daemon_fail(ret_error, "smtp-server must be HOST:PORT, such as mail.example.org:587.");
+    if (!evd_mail_address_is_valid(evd_text_from(options.from)))
+        return evd_daemon_fail(ret_error, "smtp-from must be a plain address, such as reviews@example.org.");
+    if ((options.user[0] == '\0') != (password_file[0] == '\0'))
+        return evd_daemon_fail(ret_error, "smtp-user and smtp-password-file must be given together.");
+    if (options.user[0] != '\0' && tls == NO_TLS)
+        return evd_daemon_fail(ret_error, "smtp-user needs TLS, or the password would be sent unencrypted.");
+    if (password_file[0] != '\0' && !read_password(password_file, password))
+        return evd_daemon_fail(ret_error, "smtp-password-file %s is unreadable or empty.", password_file);
+    (void)snprintf(url, sizeof url, "%s://%s", tls == IMPLICIT_TLS ? "smtps" : "smtp", server);
+    daemon->mailer = evd_mailer_open(&options);
+    return daemon->mailer != NULL || evd_daemon_fail(ret_error, "The mail sender could not be started.");
+}

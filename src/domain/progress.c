@@ -1,0 +1,166 @@
+#include "evidenced/domain/progress.h"
+
+#include "evidenced/domain/standing.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/list.h"
+
+/* Change this name when the counting rules change: every stage is then recounted. */
+static const char counting_rules[] = "stageTotals1";
+
+static void add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
+                     enum evd_progress_state state) {
+    entry->facts.items[entry->facts.count++] =
+        (struct evd_progress_fact){.scope = scope, .reviewer = reviewer, .state = evd_name_of(state)};
+}
+
+static void add_form(struct evd_progress_entry *entry, const struct evd_form_summary *form) {
+    if (form->places > 0)
+        add_fact(entry, form->form, evd_uuid_nil(), form->ready ? EVD_COUNTED_DONE : EVD_COUNTED_STARTED);
+    for (size_t i = 0; i < form->members.count; i++) {
+        const struct evd_summary_member *member = &form->members.items[i];
+        bool qualifies = evd_standing_qualifies((enum evd_standing)member->standing.value);
+        if (member->state.value == EVD_SESSION_SAVED_INCOMPLETE)
+            add_fact(entry, form->form, member->reviewer, EVD_COUNTED_STARTED);
+        if (member->state.value == EVD_SESSION_COMPLETED)
+            add_fact(entry, form->form, member->reviewer, qualifies ? EVD_COUNTED_DONE : EVD_COUNTED_OUTDATED);
+    }
+}
+
+static enum evd_progress_state screening_state(const struct evd_screening_outcome *outcome) {
+    if (outcome->final.value == EVD_SCREENING_INCLUDED) return EVD_COUNTED_INCLUDED;
+    if (outcome->final.value == EVD_SCREENING_EXCLUDED) return EVD_COUNTED_EXCLUDED;
+    if (outcome->candidate.value == EVD_SCREENING_CONFLICT) return EVD_COUNTED_CONFLICT;
+    return outcome->inputs.count > 0 ? EVD_COUNTED_STARTED : EVD_COUNTED_UNTOUCHED;
+}
+
+static void add_profile(struct evd_progress_entry *entry, const struct evd_profile_summary *profile) {
+    add_fact(entry, profile->profile, evd_uuid_nil(), screening_state(profile->outcome));
+    for (size_t i = 0; i < profile->votes.count; i++) {
+        const struct evd_vote *vote = &profile->votes.items[i];
+        enum evd_progress_state state =
+            vote->verdict.value == EVD_VERDICT_INCLUDE ? EVD_COUNTED_INCLUDED : EVD_COUNTED_EXCLUDED;
+        bool counts = evd_uuids_contain(profile->outcome->inputs, vote->decision);
+        add_fact(entry, profile->profile, vote->reviewer, counts ? state : EVD_COUNTED_OUTDATED);
+    }
+}
+
+struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, struct evd_arena *arena) {
+    if (!evd_study_is_there(study)) return (struct evd_progress_entry){0};
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct evd_progress_entry entry = {.key = study->random_key};
+    size_t capacity = 0;
+    for (size_t i = 0; i < summary->forms.count; i++)
+        capacity += 1 + summary->forms.items[i].members.count;
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        capacity += 1 + summary->profiles.items[i].votes.count;
+    if (capacity == 0) return entry;
+    entry.facts.items = EVD_NEW_ARRAY(arena, struct evd_progress_fact, capacity);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        add_form(&entry, &summary->forms.items[i]);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        add_profile(&entry, &summary->profiles.items[i]);
+    return entry;
+}
+
+bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {
+    if (a->key != b->key || a->facts.count != b->facts.count) return false;
+    for (size_t i = 0; i < a->facts.count; i++) {
+        const struct evd_progress_fact *left = &a->facts.items[i], *right = &b->facts.items[i];
+        if (left->state.value != right->state.value || !evd_uuid_equal(left->scope, right->scope) ||
+            !evd_uuid_equal(left->reviewer, right->reviewer))
+            return false;
+    }
+    return true;
+}
+
+/* The reviewer list grows in steps, so its capacity follows from its length. */
+enum { REVIEWER_STEP = 64 };
+
+static void reallocate_reviewers(struct evd_stage_totals *totals, struct evd_arena *arena) {
+    size_t count = totals->reviewers.count;
+    struct evd_reviewer_progress *items = EVD_NEW_ARRAY(arena, struct evd_reviewer_progress, count + REVIEWER_STEP);
+    if (count > 0) memcpy(items, totals->reviewers.items, count * sizeof *items);
+    totals->reviewers.items = items;
+}
+
+struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored,
+                                           const struct evd_settings_version *settings, struct evd_arena *arena) {
+    const struct evd_text parts[] = {evd_uuid_part(&settings->form), evd_uuid_part(&settings->profile),
+                                     evd_uuid_part(&settings->requires_include)};
+    struct evd_stage_totals *totals = EVD_NEW(arena, struct evd_stage_totals);
+    totals->base = stored == NULL ? (struct evd_record){.id = settings->stage} : stored->base;
+    totals->fingerprint = evd_uuid_derive(counting_rules, parts, sizeof parts / sizeof *parts);
+    totals->screening = EVD_NEW(arena, struct evd_screening_progress);
+    totals->extraction = EVD_NEW(arena, struct evd_extraction_progress);
+    if (stored == NULL || !evd_uuid_equal(stored->fingerprint, totals->fingerprint)) return totals;
+    totals->counted_to = stored->counted_to;
+    totals->studies = stored->studies;
+    *totals->screening = *stored->screening;
+    *totals->extraction = *stored->extraction;
+    totals->reviewers = stored->reviewers;
+    totals->unknown = stored->unknown;
+    reallocate_reviewers(totals, arena);
+    return totals;
+}
+
+static struct evd_reviewer_progress *reviewer_row(struct evd_stage_totals *totals, evd_uuid reviewer,
+                                                  struct evd_arena *arena) {
+    size_t low = 0, high = totals->reviewers.count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        int order = evd_uuid_compare(totals->reviewers.items[middle].reviewer, reviewer);
+        if (order == 0) return &totals->reviewers.items[middle];
+        if (order < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    if (totals->reviewers.count % REVIEWER_STEP == 0) reallocate_reviewers(totals, arena);
+    struct evd_reviewer_progress *row = &totals->reviewers.items[low];
+    memmove(row + 1, row, (totals->reviewers.count - low) * sizeof *row);
+    totals->reviewers.count++;
+    *row = (struct evd_reviewer_progress){.reviewer = reviewer};
+    return row;
+}
+
+static int state_in(const struct evd_progress_entry *entry, evd_uuid scope) {
+    for (size_t i = 0; i < entry->facts.count; i++) {
+        const struct evd_progress_fact *fact = &entry->facts.items[i];
+        if (evd_uuid_equal(fact->scope, scope) && evd_uuid_is_nil(fact->reviewer)) return fact->state.value;
+    }
+    return EVD_COUNTED_UNTOUCHED;
+}
+
+static bool passes(const struct evd_progress_entry *entry, evd_uuid profile) {
+    return evd_uuid_is_nil(profile) || state_in(entry, profile) == EVD_COUNTED_INCLUDED;
+}
+
+void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_settings_version *settings,
+                      const struct evd_progress_entry *entry, struct evd_arena *arena) {
+    if (entry->key == 0 || entry->key > totals->counted_to || !passes(entry, settings->requires_include)) return;
+    int64_t sign = entry->subtract ? -1 : 1;
+    int screening = state_in(entry, settings->profile), extraction = state_in(entry, settings->form);
+    totals->studies += sign;
+    totals->screening->untouched += sign * (screening == EVD_COUNTED_UNTOUCHED);
+    totals->screening->pending += sign * (screening == EVD_COUNTED_STARTED);
+    totals->screening->conflict += sign * (screening == EVD_COUNTED_CONFLICT);
+    totals->screening->included += sign * (screening == EVD_COUNTED_INCLUDED);
+    totals->screening->excluded += sign * (screening == EVD_COUNTED_EXCLUDED);
+    if (passes(entry, settings->profile)) {
+        totals->extraction->untouched += sign * (extraction == EVD_COUNTED_UNTOUCHED);
+        totals->extraction->in_progress += sign * (extraction == EVD_COUNTED_STARTED);
+        totals->extraction->ready += sign * (extraction == EVD_COUNTED_DONE);
+    }
+    for (size_t i = 0; i < entry->facts.count; i++) {
+        const struct evd_progress_fact *fact = &entry->facts.items[i];
+        bool in_stage = evd_uuid_equal(fact->scope, settings->form) || evd_uuid_equal(fact->scope, settings->profile);
+        if (!in_stage || evd_uuid_is_nil(fact->reviewer)) continue;
+        struct evd_reviewer_progress *row = reviewer_row(totals, fact->reviewer, arena);
+        row->included += sign * (fact->state.value == EVD_COUNTED_INCLUDED);
+        row->excluded += sign * (fact->state.value == EVD_COUNTED_EXCLUDED);
+        row->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
+        row->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
+        row->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
+    }
+}

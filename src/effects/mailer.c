@@ -1,0 +1,198 @@
+#include "evidenced/effects/mailer.h"
+
+#include "evidenced/base/clock.h"
+#include "evidenced/base/condition.h"
+#include "evidenced/domain/notice.h"
+#include "evidenced/runtime/runtime.h"
+
+#include <curl/curl.h>
+#include <openssl/evp.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <time.h>
+
+enum {
+    POLL_MS = 1000,
+    BODY_BYTES = EVD_LIMIT_NAME_BYTES + 512,
+    MESSAGE_BYTES = 2048 + 2 * BODY_BYTES,
+    BASE64_LINE_INPUT_BYTES = 57,
+};
+
+struct evd_mailer {
+    struct evd_mailer_options options;
+    CURL *curl;
+    pthread_t thread;
+    pthread_mutex_t mutex;
+    pthread_cond_t changed;
+    bool call_done;
+    atomic_bool stopping;
+};
+
+static size_t format_body(const struct evd_mail *mail, char ret_body[BODY_BYTES]) {
+    const struct evd_notice_content *content = mail->intent->content;
+    char study[EVD_UUID_TEXT_BYTES + 1] = "";
+    if (!evd_uuid_is_nil(content->study)) evd_uuid_format(content->study, study);
+    return (size_t)snprintf(ret_body, BODY_BYTES,
+                            "%s.\r\n\r\nProject: %.*s%s%s\r\n\r\nThe details are in your inbox in the review "
+                            "application, where you can also turn these messages off.\r\n",
+                            evd_notice_message(content->kind), (int)mail->project_name.size_bytes,
+                            mail->project_name.bytes, study[0] == '\0' ? "" : "\r\nStudy: ", study);
+}
+
+/* User text occurs only in the base64 body. A repeated delivery has the same Message-ID. */
+static size_t format_message(const struct evd_mailer_options *options, const struct evd_mail *mail,
+                             char ret_message[MESSAGE_BYTES]) {
+    char id[EVD_UUID_TEXT_BYTES + 1], date[sizeof "Mon, 01 Jan 2000 00:00:00 +0000"], body[BODY_BYTES];
+    time_t now = (time_t)(evd_clock_wall_ms(options->clock) / 1000);
+    struct tm utc;
+    (void)strftime(date, sizeof date, "%a, %d %b %Y %H:%M:%S +0000", gmtime_r(&now, &utc));
+    evd_uuid_format(mail->intent->base.id, id);
+    size_t size =
+        (size_t)snprintf(ret_message, MESSAGE_BYTES,
+                         "Date: %s\r\nFrom: %s\r\nTo: %.*s\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n"
+                         "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
+                         "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n",
+                         date, options->from, (int)mail->address.size_bytes, mail->address.bytes,
+                         evd_notice_message(mail->intent->content->kind), id, strchr(options->from, '@'));
+    for (size_t at = 0, body_bytes = format_body(mail, body); at < body_bytes; at += BASE64_LINE_INPUT_BYTES) {
+        size_t bytes = body_bytes - at < BASE64_LINE_INPUT_BYTES ? body_bytes - at : BASE64_LINE_INPUT_BYTES;
+        size += (size_t)EVP_EncodeBlock((uint8_t *)ret_message + size, (const uint8_t *)body + at, (int)bytes);
+        ret_message[size++] = '\r';
+        ret_message[size++] = '\n';
+    }
+    return size;
+}
+
+static CURLcode send_mail(const struct evd_mailer *mailer, const struct evd_mail *mail) {
+    char message[MESSAGE_BYTES], address[EVD_MAIL_ADDRESS_BYTES + 1];
+    (void)snprintf(address, sizeof address, "%.*s", (int)mail->address.size_bytes, mail->address.bytes);
+    FILE *input = fmemopen(message, format_message(&mailer->options, mail, message), "r");
+    if (input == NULL) return CURLE_OUT_OF_MEMORY;
+    struct curl_slist *recipients = curl_slist_append(NULL, address);
+    (void)curl_easy_setopt(mailer->curl, CURLOPT_MAIL_RCPT, recipients);
+    (void)curl_easy_setopt(mailer->curl, CURLOPT_READDATA, input);
+    CURLcode code = recipients == NULL ? CURLE_OUT_OF_MEMORY : curl_easy_perform(mailer->curl);
+    curl_slist_free_all(recipients);
+    (void)fclose(input);
+    return code;
+}
+
+static void on_call_done(struct evd_call *call) {
+    struct evd_mailer *mailer = call->owner;
+    (void)pthread_mutex_lock(&mailer->mutex);
+    mailer->call_done = true;
+    (void)pthread_cond_signal(&mailer->changed);
+    (void)pthread_mutex_unlock(&mailer->mutex);
+}
+
+/* The caller releases the attempt's arena. */
+static bool run_call(struct evd_mailer *mailer, struct evd_call *call) {
+    call->is_background = true;
+    call->deadline_ms = evd_clock_monotonic_ms(mailer->options.clock) + EVD_LIMIT_DEADLINE_MS;
+    call->done = on_call_done;
+    call->owner = mailer;
+    evd_arena_init(&call->attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    evd_runtime_run(mailer->options.runtime, call);
+    (void)pthread_mutex_lock(&mailer->mutex);
+    while (!mailer->call_done)
+        (void)pthread_cond_wait(&mailer->changed, &mailer->mutex);
+    mailer->call_done = false;
+    (void)pthread_mutex_unlock(&mailer->mutex);
+    return call->outcome.code == EVD_OK;
+}
+
+static void deliver(struct evd_mailer *mailer, struct evd_mail *mail, struct evd_arena *arena) {
+    struct evd_call settle = {.command = &evd_settle_mail, .arena = arena, .request = mail};
+    CURLcode code = send_mail(mailer, mail);
+    long status = 0;
+    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
+    mail->result = code == CURLE_OK ? EVD_MAIL_SENT : EVD_MAIL_FAILED;
+    (void)run_call(mailer, &settle); /* if this fails, the lease expires and the mail is sent again */
+    evd_arena_done(&settle.attempt_arena);
+    mailer->options.attempted(mailer->options.self, mail, curl_easy_strerror(code), status);
+}
+
+static bool dispatch_one(struct evd_mailer *mailer) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    struct evd_call lease = {.command = &evd_lease_mail, .arena = &arena};
+    struct evd_mail *mail = run_call(mailer, &lease) ? lease.state : NULL;
+    bool found = mail != NULL && mail->intent != NULL;
+    if (found && mail->address.size_bytes > 0) deliver(mailer, mail, &arena);
+    evd_arena_done(&lease.attempt_arena);
+    evd_arena_done(&arena);
+    return found;
+}
+
+static void *run_thread(void *self) {
+    struct evd_mailer *mailer = self;
+    sigset_t all;
+    (void)sigfillset(&all);
+    (void)pthread_sigmask(SIG_BLOCK, &all, NULL);
+    while (!atomic_load(&mailer->stopping)) {
+        if (dispatch_one(mailer)) continue;
+        (void)pthread_mutex_lock(&mailer->mutex);
+        if (!atomic_load(&mailer->stopping)) evd_condition_wait(&mailer->changed, &mailer->mutex, POLL_MS);
+        (void)pthread_mutex_unlock(&mailer->mutex);
+    }
+    return NULL;
+}
+
+static int on_progress(void *self, curl_off_t to_receive, curl_off_t received, curl_off_t to_send, curl_off_t sent) {
+    struct evd_mailer *mailer = self;
+    (void)to_receive, (void)received, (void)to_send, (void)sent;
+    return atomic_load(&mailer->stopping);
+}
+
+static bool configure(struct evd_mailer *mailer) {
+    const struct evd_mailer_options *options = &mailer->options;
+    const struct {
+        CURLoption option;
+        const char *value;
+    } strings[] = {{CURLOPT_URL, options->url},        {CURLOPT_MAIL_FROM, options->from},
+                   {CURLOPT_USERNAME, options->user},  {CURLOPT_PASSWORD, options->password},
+                   {CURLOPT_CAINFO, options->ca_file}, {CURLOPT_NOPROXY, "*"}};
+    CURL *curl = mailer->curl;
+    for (size_t i = 0; i < sizeof strings / sizeof *strings; i++)
+        if (strings[i].value[0] != '\0' && curl_easy_setopt(curl, strings[i].option, strings[i].value) != CURLE_OK)
+            return false;
+    (void)curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
+    (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    (void)curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L); /* closing an idle connection could delay shutdown */
+    (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)EVD_MAIL_LEASE_MS / 2);
+    (void)curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
+    (void)curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, on_progress);
+    (void)curl_easy_setopt(curl, CURLOPT_XFERINFODATA, mailer);
+    return !options->requires_tls || curl_easy_setopt(curl, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL) == CURLE_OK;
+}
+
+static void release(struct evd_mailer *mailer) {
+    curl_easy_cleanup(mailer->curl);
+    (void)pthread_cond_destroy(&mailer->changed);
+    (void)pthread_mutex_destroy(&mailer->mutex);
+    free(mailer);
+}
+
+struct evd_mailer *evd_mailer_open(const struct evd_mailer_options *options) {
+    if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK) return NULL;
+    struct evd_mailer *mailer = calloc(1, sizeof *mailer);
+    if (mailer == NULL) return NULL;
+    mailer->options = *options;
+    mailer->curl = curl_easy_init();
+    (void)pthread_mutex_init(&mailer->mutex, NULL);
+    evd_condition_init(&mailer->changed);
+    if (mailer->curl != NULL && configure(mailer) && pthread_create(&mailer->thread, NULL, run_thread, mailer) == 0)
+        return mailer;
+    release(mailer);
+    return NULL;
+}
+
+void evd_mailer_close(struct evd_mailer *mailer) {
+    if (mailer == NULL) return;
+    (void)pthread_mutex_lock(&mailer->mutex);
+    atomic_store(&mailer->stopping, true);
+    (void)pthread_cond_signal(&mailer->changed);
+    (void)pthread_mutex_unlock(&mailer->mutex);
+    (void)pthread_join(mailer->thread, NULL);
+    release(mailer);
+}

@@ -1,0 +1,307 @@
+/* The dispatcher and the statistics under crashes, races and an injected clock. */
+#include "../support/behind.h"
+#include "../support/review.h"
+#include "../support/scripted_store.h"
+
+#include "evidenced/commands/plans.h"
+#include "evidenced/effects/dispatch.h"
+#include "evidenced/effects/notice.h"
+#include "evidenced/effects/statistics.h"
+#include "evidenced/operation/job.h"
+#include "evidenced/operation/phase.h"
+#include "evidenced/runtime/writes.h"
+
+enum { CROWD = EVD_INLINE_RECIPIENTS + 5, DAY_MS = 86400000 };
+
+static struct house house;
+static struct reply last;
+static unsigned key = 5000;
+
+static void begin(void) {
+    house_open_scripted(&house, 0);
+    house_furnish(&house, 1, 1);
+}
+
+static void end(void) {
+    reply_done(&last);
+    house_close(&house);
+}
+
+static const struct reply *request(const struct evd_command *command, unsigned who, const char *body) {
+    struct evd_ids ids = {.project = house.project, .stage = house.stage};
+    struct reply reply = ask_ok(&house, command, ids, person(who), command_id(key++), body);
+    reply_done(&last);
+    last = reply;
+    return &last;
+}
+
+static void run_job(const struct evd_job *job, unsigned times) {
+    for (unsigned i = 0; i < times; i++)
+        request(job->command, 0, NULL);
+}
+
+static size_t inbox_total(void) {
+    return behind_count(&house, EVD_INDEX_inbox, NULL, 0);
+}
+
+/* Notifies that many reviewers; with 0, every reviewer. Each twice, which must make no difference. */
+static unsigned recipients;
+
+static void notify_derive(struct evd_call *call) {
+    const struct evd_notice notice = {.kind = EVD_NOTICE_PUBLISHED, .subject = house.form};
+    evd_uuid people[CROWD];
+    for (unsigned i = 0; i < CROWD; i++)
+        people[i] = person(i + 1);
+    for (unsigned round = 0; round < 2; round++) {
+        evd_notify_each(call, notice, (struct evd_uuids){people, recipients});
+        if (recipients == 0) evd_notify_members(call, notice, EVD_CAN_EXTRACT);
+    }
+    call->receipt = EVD_TEXT("{}");
+}
+
+static void notify(unsigned count) {
+    static const struct evd_command command = {
+        .name = "Notify", .needs = EVD_CAN_READ, .scope = EVD_WRITES_DEFINITIONS, .derive = notify_derive};
+    recipients = count;
+    request(&command, 0, NULL);
+}
+
+START_TEST(notices_are_inline_up_to_the_limit_and_a_retry_or_replay_adds_none) {
+    begin();
+    scripted_unknown(house.script, SCRIPTED_LOST, 1);
+    notify(EVD_INLINE_RECIPIENTS);
+    key--;
+    notify(EVD_INLINE_RECIPIENTS);
+    ck_assert(last.replayed);
+    notify(CROWD);
+    ck_assert_uint_eq(inbox_total(), EVD_INLINE_RECIPIENTS);
+    run_job(&evd_job_fan_out, 4);
+    ck_assert_uint_eq(inbox_total(), EVD_INLINE_RECIPIENTS + CROWD);
+    end();
+}
+END_TEST
+
+static void (*rival)(void);
+
+static void run_rival(void *self, const struct evd_write *writes, size_t count) {
+    (void)self, (void)writes, (void)count;
+    scripted_before_commit(house.script, NULL, NULL);
+    rival();
+}
+
+static void before_next_commit(void (*action)(void)) {
+    rival = action;
+    scripted_before_commit(house.script, run_rival, NULL);
+}
+
+static void fan_out(void) {
+    run_job(&evd_job_fan_out, 1);
+}
+
+START_TEST(a_fan_out_survives_restarts_and_a_second_dispatcher) {
+    begin();
+    for (unsigned who = 10; who <= CROWD; who++)
+        review_roles(&house, who, "['reviewer']");
+    review_roles(&house, 1, "['observer']");
+    notify(0);
+    house_restart(&house);
+    fan_out();
+    ck_assert(inbox_total() > 0 && inbox_total() <= EVD_INLINE_RECIPIENTS);
+    house_restart(&house);
+    before_next_commit(fan_out);
+    run_job(&evd_job_fan_out, 2);
+    ck_assert_uint_eq(inbox_total(), CROWD - 1);
+    for (unsigned who = 0; who <= CROWD; who++)
+        ck_assert_int_eq(number_of(request(&evd_command_list_inbox, who, NULL), "unread"), who > 1);
+    end();
+}
+END_TEST
+
+static void start_derive(struct evd_call *call) {
+    for (unsigned i = 0; i < 2; i++) {
+        struct evd_operation operation = {.base.id = command_id(i + 1),
+                                          .kind = evd_name_of(EVD_OPERATION_POOL_FILL),
+                                          .status =
+                                              evd_name_of(i == 0 ? EVD_OPERATION_RUNNING : EVD_OPERATION_SUCCEEDED),
+                                          .phase = evd_name_of(EVD_PHASE_SWEEPING),
+                                          .generation = 1,
+                                          .requested_by = call->caller,
+                                          .stalls_at = call->now_ms + DAY_MS};
+        EVD_INSERT_RECORD(call, operation, &operation);
+        evd_notify_if_stalled(call, &operation);
+    }
+    call->receipt = EVD_TEXT("{}");
+}
+
+START_TEST(only_an_operation_still_running_at_its_limit_is_reported_as_stalled) {
+    begin();
+    request(&(struct evd_command){EVD_JOB_COMMAND("Start"), .derive = start_derive}, 0, NULL);
+    run_job(&evd_job_fan_out, 2);
+    ck_assert_uint_eq(inbox_total(), 0);
+    evd_test_clock_advance(&house.clock, DAY_MS);
+    run_job(&evd_job_fan_out, 3);
+    ck_assert_int_eq(number_of(request(&evd_command_list_inbox, 0, NULL), "unread"), 1);
+    end();
+}
+END_TEST
+
+static struct asked *run_with(const struct evd_command *command, void *argument, const char *body) {
+    struct asked *asked = asked_new(&house, command, (struct evd_ids){0}, person(1), evd_uuid_nil(), body);
+    asked_call(asked)->request = argument;
+    asked_call(asked)->sends_mail = true;
+    asked_call(asked)->email = EVD_TEXT("ada@example.org");
+    asked_go(asked);
+    asked_await(asked);
+    ck_assert_int_eq(asked_call(asked)->outcome.code, EVD_OK);
+    return asked;
+}
+
+static void queue_mail(void) {
+    asked_drop(run_with(&evd_command_set_mail_preference, NULL, "{\"enabled\":true}"));
+    notify(2);
+    fan_out();
+}
+
+/* Zero attempts: there is nothing to send. */
+static struct evd_intent lease_after(int64_t wait_ms) {
+    evd_test_clock_advance(&house.clock, wait_ms);
+    struct asked *asked = run_with(&evd_lease_mail, NULL, NULL);
+    const struct evd_mail *mail = asked_call(asked)->state;
+    struct evd_intent intent = mail->address.size_bytes == 0 ? (struct evd_intent){0} : *mail->intent;
+    asked_drop(asked);
+    return intent;
+}
+
+static enum evd_mail_result settle(struct evd_intent intent, enum evd_mail_result result) {
+    struct evd_mail mail = {.intent = &intent, .result = result};
+    asked_drop(run_with(&evd_settle_mail, &mail, NULL));
+    return mail.result;
+}
+
+START_TEST(an_expired_mail_lease_is_taken_over_and_sent_mail_is_not_repeated) {
+    begin();
+    queue_mail();
+    struct evd_intent first = lease_after(0);
+    house_restart(&house);
+    ck_assert_int_eq(lease_after(EVD_MAIL_LEASE_MS - 1).attempts, 0);
+    struct evd_intent second = lease_after(1);
+    ck_assert_int_eq(second.attempts, 2);
+    settle(second, EVD_MAIL_SENT);
+    settle(first, EVD_MAIL_FAILED);
+    ck_assert_int_eq(lease_after(DAY_MS).attempts, 0);
+    end();
+}
+END_TEST
+
+static bool is_stored(evd_uuid intent) {
+    struct evd_arena arena;
+    evd_uuid project = house.project;
+    evd_arena_init(&arena, EVD_MIB);
+    house.project = evd_uuid_nil();
+    bool found = BEHIND_READ(&house, intent, intent, &arena) != NULL;
+    house.project = project;
+    evd_arena_done(&arena);
+    return found;
+}
+
+START_TEST(failing_mail_backs_off_is_abandoned_and_then_expires) {
+    begin();
+    queue_mail();
+    struct evd_intent intent = lease_after(0);
+    for (int64_t attempt = 1, wait_ms = 60000; attempt < 10; attempt++, wait_ms *= 2) {
+        ck_assert_int_eq(settle(intent, EVD_MAIL_FAILED), EVD_MAIL_FAILED);
+        ck_assert_int_eq(lease_after(wait_ms - 1).attempts, 0);
+        intent = lease_after(1);
+        ck_assert_int_eq(intent.attempts, attempt + 1);
+    }
+    ck_assert_int_eq(settle(intent, EVD_MAIL_FAILED), EVD_MAIL_ABANDONED);
+    for (int day = 1; day <= 14; day++) {
+        ck_assert_int_eq(lease_after(DAY_MS).attempts, 0);
+        run_job(&evd_job_expire_intents, 1);
+        ck_assert_int_eq(is_stored(intent.base.id), day < 14);
+    }
+    end();
+}
+END_TEST
+
+START_TEST(queued_mail_is_dropped_after_opting_out_or_leaving_the_project) {
+    begin();
+    queue_mail();
+    request(&evd_command_set_mail_preference, 1, "{\"enabled\":false}");
+    ck_assert_int_eq(lease_after(0).attempts, 0);
+    queue_mail();
+    review_roles(&house, 1, "[]");
+    ck_assert_int_eq(lease_after(0).attempts, 0);
+    end();
+}
+END_TEST
+
+enum { STUDIES = 2 * EVD_RECOUNT_STUDIES + 100 };
+static evd_uuid *studies;
+static long long completed;
+
+static void fold(void) {
+    run_job(&evd_job_fold_statistics, 1);
+}
+
+static void complete_some(void) {
+    for (unsigned who = 1; who <= 4; who++)
+        (void)review_complete(&house, who, studies[completed++], "[{'question':'q1','value':'a'}]");
+}
+
+/* False while the progress says that it is incomplete. */
+static bool check_progress(void) {
+    const json_t *view = request(&evd_command_get_progress, 0, NULL)->body;
+    const struct reply extraction = {.body = json_object_get(view, "extraction")};
+    const struct reply reviewer = {.body = json_array_get(json_object_get(view, "reviewers"), 3)};
+    if (json_is_false(json_object_get(view, "complete"))) return false;
+    ck_assert_int_eq(number_of(&extraction, "ready"), completed);
+    ck_assert_int_eq(number_of(&extraction, "untouched"), STUDIES + 2 - completed);
+    ck_assert_int_eq(number_of(&reviewer, "completed"), completed / 4);
+    return true;
+}
+
+static bool verify_reports_statistics(void) {
+    struct streamed report = ask_streamed(&house, &evd_command_verify_project, session_ids(&house), house.admin, 500);
+    bool found = strstr(report.bytes, "\"statistics\"") != NULL;
+    streamed_done(&report);
+    return found;
+}
+
+START_TEST(progress_is_exact_through_racing_folds_and_a_recount_repairs_damage) {
+    struct evd_arena arena;
+    begin();
+    studies = review_studies(&house, STUDIES);
+    ck_assert(!check_progress());
+    for (unsigned round = 0; round < 8; round++) {
+        complete_some();
+        before_next_commit(round % 3 == 2 ? fold : complete_some);
+        fold();
+        (void)check_progress();
+    }
+    review_withdraw(&house, 5, house.study, review_complete(&house, 5, house.study, "[{'question':'q1','value':'a'}]"));
+    ck_assert(check_progress() && !verify_reports_statistics());
+    fold();
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_pending_progress, NULL, 0), 0);
+
+    evd_arena_init(&arena, EVD_MIB);
+    struct evd_stage_totals *totals = BEHIND_READ(&house, stage_totals, house.stage, &arena);
+    totals->reviewers.items[3].completed++;
+    BEHIND_REPLACE(&house, stage_totals, totals);
+    ck_assert(verify_reports_statistics());
+    request(&evd_command_rebuild_progress, 0, NULL);
+    run_job(&evd_job_fold_statistics, 3);
+    ck_assert(check_progress() && !verify_reports_statistics());
+    evd_arena_done(&arena);
+    free(studies);
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: effects", notices_are_inline_up_to_the_limit_and_a_retry_or_replay_adds_none,
+              a_fan_out_survives_restarts_and_a_second_dispatcher,
+              only_an_operation_still_running_at_its_limit_is_reported_as_stalled,
+              an_expired_mail_lease_is_taken_over_and_sent_mail_is_not_repeated,
+              failing_mail_backs_off_is_abandoned_and_then_expires,
+              queued_mail_is_dropped_after_opting_out_or_leaving_the_project,
+              progress_is_exact_through_racing_folds_and_a_recount_repairs_damage)

@@ -1,0 +1,32 @@
+"""smtp.py CERT KEY: an SMTP server on loopback that requires STARTTLS and a login. Prints its port, then each message."""
+import asyncio
+import email
+import email.policy
+import json
+import ssl
+import sys
+
+from aiosmtpd.smtp import SMTP, AuthResult
+
+
+class Printer:
+    async def handle_DATA(self, _server, _session, envelope):
+        message = email.message_from_bytes(envelope.content, policy=email.policy.strict)
+        print(json.dumps({"to": envelope.rcpt_tos, "headers": dict(message), "text": message.get_content()}), flush=True)
+        return "250 OK"
+
+
+def authenticate(_server, _session, _envelope, _mechanism, login):
+    return AuthResult(success=tuple(login) == (b"sender", b"secret"), handled=False)
+
+
+async def main():
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(*sys.argv[1:])
+    options = dict(hostname="localhost", tls_context=tls, require_starttls=True, auth_required=True, authenticator=authenticate)
+    server = await asyncio.get_running_loop().create_server(lambda: SMTP(Printer(), **options), "127.0.0.1", 0)
+    print(server.sockets[0].getsockname()[1], flush=True)
+    await asyncio.to_thread(sys.stdin.read)
+
+
+asyncio.run(main())
