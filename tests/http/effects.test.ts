@@ -43,7 +43,7 @@ test('progress follows votes into a dependent stage, and reviewers see only thei
 
   const tokenFile = `${daemon.control}.token`;
   writeFileSync(tokenFile, admin.token, { mode: 0o600 });
-  const run = (...words: string[]) => ctl(daemon, 'stage', ...words, first.stage, '--project', review.project, '--token-file', tokenFile);
+  const run = (...words: string[]) => ctl(daemon, 'stage', ...words, first.stage, '--project', review.project, '--server', daemon.api, '--token-file', tokenFile);
   const counted = await progress(first);
   assert.equal((await run('recount')).status, 0);
   assert.deepEqual(JSON.parse((await run('progress', '--json')).out), counted);
