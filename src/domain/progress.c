@@ -34,14 +34,16 @@ static enum evd_progress_state screening_state(const struct evd_screening_outcom
     return outcome->inputs.count > 0 ? EVD_COUNTED_STARTED : EVD_COUNTED_UNTOUCHED;
 }
 
+static enum evd_progress_state verdict_state(struct evd_name verdict) {
+    return verdict.value == EVD_VERDICT_INCLUDE ? EVD_COUNTED_INCLUDED : EVD_COUNTED_EXCLUDED;
+}
+
 static void add_profile(struct evd_progress_entry *entry, const struct evd_profile_summary *profile) {
     add_fact(entry, profile->profile, evd_uuid_nil(), screening_state(profile->outcome));
     for (size_t i = 0; i < profile->votes.count; i++) {
         const struct evd_vote *vote = &profile->votes.items[i];
-        enum evd_progress_state state =
-            vote->verdict.value == EVD_VERDICT_INCLUDE ? EVD_COUNTED_INCLUDED : EVD_COUNTED_EXCLUDED;
         bool counts = evd_uuids_contain(profile->outcome->inputs, vote->decision);
-        add_fact(entry, profile->profile, vote->reviewer, counts ? state : EVD_COUNTED_OUTDATED);
+        add_fact(entry, profile->profile, vote->reviewer, counts ? verdict_state(vote->verdict) : EVD_COUNTED_OUTDATED);
     }
 }
 
@@ -49,7 +51,7 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
     if (!evd_study_is_there(study)) return (struct evd_progress_entry){0};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_progress_entry entry = {.key = study->random_key};
-    size_t capacity = 0;
+    size_t capacity = study->external_decisions.count;
     for (size_t i = 0; i < summary->forms.count; i++)
         capacity += 1 + summary->forms.items[i].members.count;
     for (size_t i = 0; i < summary->profiles.count; i++)
@@ -60,6 +62,10 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
         add_form(&entry, &summary->forms.items[i]);
     for (size_t i = 0; i < summary->profiles.count; i++)
         add_profile(&entry, &summary->profiles.items[i]);
+    for (size_t i = 0; i < study->external_decisions.count; i++) {
+        const struct evd_external_decision *decision = &study->external_decisions.items[i];
+        add_fact(&entry, decision->stage, decision->reviewer, verdict_state(decision->verdict));
+    }
     return entry;
 }
 
@@ -154,7 +160,8 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_settings
     }
     for (size_t i = 0; i < entry->facts.count; i++) {
         const struct evd_progress_fact *fact = &entry->facts.items[i];
-        bool in_stage = evd_uuid_equal(fact->scope, settings->form) || evd_uuid_equal(fact->scope, settings->profile);
+        bool in_stage = evd_uuid_equal(fact->scope, settings->stage) || evd_uuid_equal(fact->scope, settings->form) ||
+                        evd_uuid_equal(fact->scope, settings->profile);
         if (!in_stage || evd_uuid_is_nil(fact->reviewer)) continue;
         struct evd_reviewer_progress *row = reviewer_row(totals, fact->reviewer, arena);
         row->included += sign * (fact->state.value == EVD_COUNTED_INCLUDED);

@@ -50,6 +50,19 @@ test('progress follows votes into a dependent stage, and reviewers see only thei
   assert.match((await run('progress')).out, new RegExp(`included +2[^]*${ben.id} +1 +1`));
 });
 
+test('progress follows a bulk update of external decisions, and its undo', async () => {
+  const { review, admin, ada } = await team();
+  const external = await Screening.add(review, { agreement: { mode: 'dual' } }, { source: 'external' });
+  await review.addStudies(Array.from({ length: 500 }, (_, n) => ({ title: `Filler ${n}` })));
+  const progress = () => body(admin.get(`${external.path}/progress`));
+  await until('stored totals', async () => (await progress()).complete);
+  const csv = ['studyId,stageId,reviewerId,decision', ...review.studies.slice(0, 4).map(study => `${study},${external.stage},${ada.id},include`)].join('\n');
+  const { id } = await body(admin.finish(`${review.path}/bulk-updates`, { text: csv, headers: { 'Content-Type': 'text/csv' } }));
+  assert.equal((await progress()).reviewers[0].included, 4);
+  await body(admin.finish(`${review.path}/bulk-updates/${id}/undo`));
+  assert.deepEqual((await progress()).reviewers, []);
+});
+
 test('a released claim notifies its holder alone, who marks the notice as read', async () => {
   const { review, admin, ada, ben, stage, inbox } = await team(), claim = `${stage}/studies/${review.studies[0]}/claim`;
   for (const round of [0, 1]) {

@@ -5,7 +5,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/records/dictionary.h"
 
-/** Depends on the stored summary alone, not on any stage. NULL and removed studies give key 0 and count nowhere. */
+/** Depends on the stored study alone, not on any stage. NULL and removed studies give key 0 and count nowhere. */
 struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, struct evd_arena *arena);
 
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b);

@@ -78,7 +78,7 @@ types:
       id: The notice's id.
       kind: What happened.
       message: The kind as an English sentence.
-      subjectId: The stage, form, profile, task, query, change request or operation concerned.
+      subjectId: The stage, form, profile, query, change request or operation concerned.
       at: When it reached the inbox.
       read: The caller marked it as read.
       resolved: Somebody has dealt with its subject.
