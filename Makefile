@@ -63,8 +63,8 @@ endif
 
 ALL_CFLAGS = $(CFLAGS_BASE) $(CFLAGS_$(PROFILE)) $(LIBRARY_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(LDFLAGS_BASE) $(LDFLAGS_$(PROFILE)) $(LDFLAGS)
-# The daemon does without the client's library; evidencectl loads no more than it uses.
-ALL_LIBS = $(filter-out -lcurl,$(PKG_LIBS)) -pthread -ldl
+# evidencectl loads no more than it uses.
+ALL_LIBS = $(PKG_LIBS) -pthread -ldl
 CTL_LIBS = -Wl,--as-needed $(PKG_LIBS) -pthread
 
 LIB_SRCS  := $(filter-out src/ctl/%,$(sort $(wildcard src/*/*.c src/*/*/*.c)))
@@ -131,12 +131,11 @@ $(O)/evidencectl: $(O)/src/ctl.o $(CTL) $(LIB)
 
 $(TESTS) $(PROGRAM_TESTS) $(PLANTED_RACE): $(O)/%: $(O)/%.o $(SUPPORT_OBJS) $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(SUPPORT_OBJS) $(TESTED) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS) $(TESTED_LIBS)
+	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(SUPPORT_OBJS) $(TESTED) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
 
 CTL_TESTS := $(filter $(O)/tests/unit/ctl/%,$(TESTS))
 $(CTL_TESTS): $(CTL)
 $(CTL_TESTS): TESTED = $(CTL)
-$(CTL_TESTS): TESTED_LIBS = $(filter -lcurl,$(PKG_LIBS))
 
 $(FAULTFS): tests/support/faultfs.c
 	@mkdir -p $(@D)

@@ -329,7 +329,7 @@ function headersOf(command) {
   const names = [];
   if (command.idempotencyKey) names.push('IdempotencyKey');
   if (command.writes && command.conditional) names.push('IfMatch', 'IfNoneThere');
-  if (!command.writes) names.push('IfNoneMatch');
+  if (!command.writes && command.contentType !== 'text/event-stream') names.push('IfNoneMatch');
   if (command.fenceable) names.push('LockToken');
   if (command.beginsOperation) names.push('Prefer');
   return names;
@@ -388,7 +388,7 @@ function success(command) {
       content: content(command),
     },
   };
-  if (!command.writes) responses[304] = ref('responses', 'NotModified');
+  if (headersOf(command).includes('IfNoneMatch')) responses[304] = ref('responses', 'NotModified');
   return responses;
 }
 

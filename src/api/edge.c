@@ -246,6 +246,7 @@ static void on_ended(void *self, struct evd_http_exchange *exchange, bool sent) 
     (void)self;
     if (request == NULL) return; /* there was no memory even for it */
     evd_edge_leave(request);
+    if (request->is_open_stream) atomic_fetch_sub(&request->edge->open_streams, 1);
     if (request->streams && !request->is_noted) evd_edge_note(request); /* the client left before its end */
     evd_edge_log_end(request, sent);
     evd_arena_done(&request->call.attempt_arena);

@@ -4,6 +4,7 @@
  */
 #include "edge_private.h"
 
+#include "evidenced/auth/token_email.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/runtime/runtime.h"
@@ -143,6 +144,12 @@ static void prepare(void *self) {
     /* Waiters have their own limit. Counted here, they would keep their caller from using or releasing the lock. */
     if (request->call.command->scope == EVD_WRITES_LOCKS) evd_edge_leave(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take(request);
+    if (preparing->refusal != NULL) return;
+    if (request->call.command->endless) preparing->refusal = evd_edge_admit_endless(request);
+    if (request->call.command->uses_email) {
+        request->call.sends_mail = request->edge->options.sends_mail;
+        request->call.email = evd_token_email(request->token, request->call.arena);
+    }
 }
 
 static void on_done(struct evd_call *call) {

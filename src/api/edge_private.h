@@ -32,6 +32,7 @@ struct evd_edge {
     atomic_bool backs_up;                  /* one is being made */
     atomic_int ready;                      /* enum evd_outcome_code */
     atomic_bool draining;
+    atomic_size_t open_streams; /* endless ones */
 
     pthread_rwlock_t lock; /* of the settings; nothing that may jump or wait runs under it */
     struct evd_text origins[EVD_EDGE_LIST_MOST];
@@ -69,6 +70,7 @@ struct evd_edge_request {
     bool is_last_look;
 
     bool streams;        /* the first piece of a streamed answer was given */
+    bool is_open_stream; /* counted in open_streams */
     bool is_cut;         /* and it will not be whole */
     bool is_noted;       /* counted */
     int64_t answered_us; /* then */
@@ -198,6 +200,17 @@ void evd_edge_stream_run_done(struct evd_edge_request *request);
 
 /** The next piece is wanted. */
 void evd_edge_stream_more(struct evd_edge_request *request);
+
+/* edge_events.c */
+
+/** Counts an endless stream against its limits. NULL, or the refusal. */
+struct evd_edge_reply *evd_edge_admit_endless(struct evd_edge_request *request);
+
+/** False once the token is no longer valid or the daemon is stopping. */
+bool evd_edge_endless_continues(const struct evd_edge_request *request);
+
+/** Runs the request's task after the event interval. */
+void evd_edge_endless_pause(struct evd_edge_request *request);
 
 /* edge_wait.c */
 

@@ -18,13 +18,20 @@ static void run_again(struct evd_task *task) {
     struct evd_edge_request *request =
         (struct evd_edge_request *)((char *)task - offsetof(struct evd_edge_request, task));
     struct evd_edge *edge = request->edge;
+    if (request->call.command->endless && !evd_edge_endless_continues(request)) {
+        evd_http_exchange_give(request->exchange, EVD_TEXT(""), true);
+        return;
+    }
     request->call.deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + edge->options.deadline_ms;
     evd_runtime_run_again(atomic_load(&edge->runtime), &request->call);
 }
 
 void evd_edge_stream_more(struct evd_edge_request *request) {
     request->task.run = run_again;
-    evd_runtime_go_on(atomic_load(&request->edge->runtime), &request->task);
+    if (request->call.command->endless)
+        evd_edge_endless_pause(request);
+    else
+        evd_runtime_go_on(atomic_load(&request->edge->runtime), &request->task);
 }
 
 struct beginning {
@@ -36,6 +43,8 @@ static void make_head(void *self) {
     struct beginning *beginning = self;
     beginning->reply = evd_edge_reply_new(beginning->request, 200);
     evd_edge_reply_header(beginning->reply, "Cache-Control", EVD_TEXT("no-store"));
+    if (beginning->request->call.command->endless)
+        evd_edge_reply_header(beginning->reply, "X-Accel-Buffering", EVD_TEXT("no"));
 }
 
 static struct evd_edge_reply *no_memory(struct evd_edge_request *request) {
@@ -54,6 +63,7 @@ static void begin(struct evd_edge_request *request) {
     response.streamed = true;
     request->streams = true;
     request->body_bytes = response.body.size_bytes;
+    if (request->call.command->endless) evd_edge_note(request); /* its lifetime is not a latency */
     evd_http_exchange_answer(request->exchange, &response);
 }
 
@@ -64,7 +74,7 @@ static void go_on(struct evd_edge_request *request) {
     request->is_cut = refused;
     if (refused || last) {
         evd_edge_leave(request);
-        evd_edge_note(request);
+        if (!request->is_noted) evd_edge_note(request);
     }
     if (refused)
         evd_http_exchange_cut(request->exchange);

@@ -7,6 +7,7 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/base/random.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/effects/mailer.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -114,6 +115,9 @@ static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
                                        .temporary_directory = text_of(daemon, EVD_CONFIG_DATA),
                                        .free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB,
                                        .deadline_ms = (int64_t)number_of(daemon, EVD_CONFIG_DEADLINE_MS),
+                                       .event_streams = number_of(daemon, EVD_CONFIG_CONNECTIONS) / 2,
+                                       .event_interval_ms = (int64_t)number_of(daemon, EVD_CONFIG_EVENT_INTERVAL_MS),
+                                       .sends_mail = text_of(daemon, EVD_CONFIG_SMTP_SERVER)[0] != '\0',
                                        .version = EVD_VERSION,
                                        .profile = PROFILE,
                                        .store_format = evd_daemon_store_format(daemon)};
@@ -234,7 +238,7 @@ static bool open_all(struct evd_daemon *daemon, int log_fd, char *ret_error) {
         !open_spool(daemon, ret_error) || !open_doors(daemon, ret_error) || !evd_daemon_open_store(daemon, ret_error))
         return false;
     open_runtime(daemon);
-    return evd_daemon_open_locks(daemon, ret_error);
+    return evd_daemon_open_mailer(daemon, ret_error) && evd_daemon_open_locks(daemon, ret_error);
 }
 
 /* Whoever uses another goes first. */
@@ -247,6 +251,7 @@ static void close_all(struct evd_daemon *daemon) {
     }
     evd_daemon_close_locks(daemon);
     evd_spool_close(daemon->spool);
+    evd_mailer_close(daemon->mailer);
     evd_driver_finish(daemon->driver);
     evd_daemon_leave(daemon); /* the last look may still show that somebody left operations to this one */
     evd_driver_close(daemon->driver);

@@ -45,6 +45,7 @@ struct evd_daemon {
     struct evd_store *store;
     struct evd_runtime *runtime;
     struct evd_daemon_locks *locks;         /* NULL: not a node of a lock cluster */
+    struct evd_mailer *mailer;              /* NULL: no mail is sent */
     struct evd_driver *driver;              /* of operations */
     struct evd_fleet *fleet;                /* NULL: the store is this daemon's alone */
     char address[EVD_DAEMON_ADDRESS_BYTES]; /* as its others know it */
@@ -108,6 +109,11 @@ void evd_daemon_drive(struct evd_daemon *daemon);
 
 /** Steps that are not done yet. */
 size_t evd_daemon_steps_in_hand(const struct evd_daemon *daemon);
+
+/* daemon_mail.c */
+
+/** Start sending mail, if configured. False, with a message, when the options are unusable. */
+bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
 /* daemon_fleet.c */
 

@@ -1,4 +1,5 @@
 #include "evidenced/metrics/figures.h"
+#include "evidenced/effects/dispatch.h"
 
 #include "evidenced/base/log.h"
 #include "evidenced/fleet/fleet.h"
@@ -68,7 +69,7 @@ struct evd_figures {
     const char **command_names; /* the table's, then "edge" */
     const char *outcome_names[EVD_OUTCOME_COUNT];
     struct evd_metrics *metrics;
-    struct evd_counter *requests, *retries, *drifts;
+    struct evd_counter *requests, *retries, *drifts, *mails;
     struct evd_histogram *durations;
     struct reading readings[SOURCE_COUNT];
     time_t begun;
@@ -237,6 +238,11 @@ static void declare_requests(struct evd_figures *figures) {
     figures->durations = evd_metrics_histogram(figures->metrics, &durations);
     figures->retries = evd_metrics_counter(figures->metrics, &retries);
     figures->drifts = evd_metrics_counter(figures->metrics, &drifts);
+    static const char *const results[EVD_MAIL_RESULT_COUNT] = {"sent", "failed", "abandoned"};
+    static const struct evd_metric_family mails = {.name = "evidenced_mail_attempts_total",
+                                                   .help = "Attempts to mail a notice.",
+                                                   .labels = {{"result", results, EVD_MAIL_RESULT_COUNT}}};
+    figures->mails = evd_metrics_counter(figures->metrics, &mails);
 }
 
 struct evd_figures *evd_figures_new(const struct evd_command *const *commands, size_t count) {
@@ -297,6 +303,10 @@ void evd_figures_retries(struct evd_figures *figures, size_t command, unsigned c
 
 void evd_figures_drift(struct evd_figures *figures) {
     evd_counter_add(figures->drifts, 0, 0, 1);
+}
+
+void evd_figures_mail(struct evd_figures *figures, size_t result) {
+    evd_counter_add(figures->mails, result, 0, 1);
 }
 
 void evd_figures_render(const struct evd_figures *figures, struct evd_buffer *buffer) {

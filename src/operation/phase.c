@@ -2,6 +2,7 @@
  * The steps of phased operations: one command that runs the current phase, and one that drains.
  */
 #include "evidenced/operation/phase.h"
+#include "evidenced/effects/notice.h"
 
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -50,6 +51,7 @@ const struct evd_operation *evd_operation_begin(struct evd_call *call, const str
         operation->requested_by = call->caller;
         operation->command_id = call->command_id;
         operation->requested_at = call->now_ms; /* the index of listed operations */
+        evd_notify_if_stalled(call, operation);
     }
     struct evd_open_operation open = {.base.id = call->made,
                                       .operation = call->made,
@@ -146,6 +148,8 @@ static void settle(struct evd_call *call, const struct run *run) {
     struct evd_operation *operation = run->step.operation;
     operation->status = evd_name_of(is_rolling_back(operation) ? EVD_OPERATION_REFUSED : EVD_OPERATION_SUCCEEDED);
     operation->finished_at = call->now_ms;
+    evd_notify(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_FINISHED, .subject = operation->base.id},
+               operation->requested_by);
     if (run->open != NULL) EVD_DELETE_RECORD(call, open_operation, run->open);
     if (run->scope != NULL) EVD_DELETE_RECORD(call, operation_scope, run->scope);
 }

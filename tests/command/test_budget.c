@@ -161,7 +161,8 @@ static void pin_studies(void) {
                              "insert study 2\n"
                              "insert studyIdentity 2\n"
                              "insert citation 2\n"
-                             "insert studyFingerprint 1\n");
+                             "insert studyFingerprint 1\n"
+                             "insert pendingProgress 1\n");
     for (size_t i = 0; i < 2; i++) {
         json_t *row = json_array_get(json_object_get(added.body, "rows"), i);
         ck_assert(evd_uuid_parse(evd_text_from(json_string_value(json_object_get(row, "studyId"))),
@@ -229,6 +230,7 @@ static void pin_sessions(void) {
                                         "insert annotationHead 1\n"
                                         "insert annotationRevision 1\n"
                                         "insert sessionDraft 1\n"
+                                        "insert pendingProgress 1\n"
                                         "replace study 1\n");
     struct reply completed =
         pin_on_session(&evd_command_complete, save_body(&house, text_of(&saved, "versionId"), 1, 0, ""),
@@ -246,6 +248,7 @@ static void pin_sessions(void) {
                        "insert commandLedger 1\n"
                        "insert formSessionVersion 1\n"
                        "insert pinMap 1\n"
+                       "insert pendingProgress 1\n"
                        "replace study 1\n"
                        "replace formSession 1\n"
                        "replace sessionDraft 1\n");
@@ -264,6 +267,7 @@ static void pin_sessions(void) {
                                             "insert commandLedger 1\n"
                                             "insert formSessionVersion 1\n"
                                             "insert pinMap 1\n"
+                                            "insert pendingProgress 1\n"
                                             "replace study 1\n"
                                             "replace formSession 1\n"
                                             "replace sessionDraft 1\n");
@@ -300,8 +304,8 @@ static struct reply pin_in(struct extraction where, const struct evd_command *co
 
 #define ADMISSION    "get membership 1\nget commandLedger 1\nget form 1\n"
 #define SESSION_READ "get stage 1\nget study 1\nget formSession 1\nget formSessionVersion 1\nget pinMap 1\n"
-#define VERSION_WRITTEN                                                                                                \
-    "insert commandLedger 1\ninsert formSessionVersion 1\ninsert pinMap 1\n"                                           \
+#define VERSION_WRITTEN(effects)                                                                                       \
+    "insert commandLedger 1\ninsert formSessionVersion 1\ninsert pinMap 1\n" effects                                   \
     "replace study 1\nreplace formSession 1\nreplace sessionDraft 1\n"
 
 static void pin_fix_and_upgrade(void) {
@@ -318,12 +322,12 @@ static void pin_fix_and_upgrade(void) {
         ADMISSION SESSION_READ "get annotationHead 1\n"
                                "get sessionDraft 1\n"
                                "get annotationRevision 1\n"
-                               "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN);
+                               "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
     extraction_publish_again(&house, g.form);
     struct reply upgraded =
         pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),
                ADMISSION "get formVersion 1\n" SESSION_READ "get sessionDraft 1\n"
-                         "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN);
+                         "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN(""));
     reply_done(&upgraded);
     reply_done(&fixed);
     free(base);
@@ -360,7 +364,7 @@ static void pin_exposures(void) {
                              "get membership 1\nget commandLedger 1\nget form 1\nget study 1\nget formSession 1\n"
                              "get formSessionVersion 1\nget pinMap 1\nget sessionDraft 1\n"
                              "get stage 1\n" /* named by the session only */
-                             "scan formSession 2\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN);
+                             "scan formSession 2\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert inboxItem 1\ninsert pendingProgress 1\ninsert intent 1\n"));
     reply_done(&freed);
     free(base);
     reply_done(&own);
@@ -539,7 +543,8 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
                      "insert annotationHead 3\n"
                      "insert annotationRevision 3\n"
                      "insert sessionDraft 1\n"
-                     "replace study 1\n");
+                     "insert pendingProgress 1\n"
+"replace study 1\n");
     reply_done(&reply);
     reply_done(&warm);
     house_close(&house);

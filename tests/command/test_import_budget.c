@@ -133,6 +133,7 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                 "insert study 2\n"
                                                                 "insert studyIdentity 2\n"
                                                                 "insert citation 2\n"
+                                                                "insert pendingProgress 1\n"
                                                                 "replace operation 1\n"
                                                                 "replace importBatch 1\n"
                                                                 "delete openOperation 1\n");
@@ -156,6 +157,7 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                "get form 1\n"
                                                                "insert commandLedger 1\n"
                                                                "insert importBatch 1\n"
+                                                               "insert pendingProgress 1\n"
                                                                "replace study 2\n"
                                                                "replace operation 1\n"
                                                                "delete studyIdentity 2\n");

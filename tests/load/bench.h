@@ -77,6 +77,7 @@ bool bench_wants(const struct bench_setting *setting, const char *name);
 bool bench_measure(const struct bench_setting *setting);
 void bench_measure_locks(const struct bench_setting *setting);
 void bench_review(const struct bench_setting *setting);
+void bench_streams(const struct bench_setting *setting);
 bool bench_profile(const struct bench_setting *setting);
 bool bench_soak(const struct bench_setting *setting);
 bool bench_overload(const struct bench_setting *setting);

@@ -271,6 +271,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_inside_close(bench.inside);
     bench_review(setting);
     bench_bulk(setting);
+    bench_streams(setting);
     bench_import_scale(setting);
     return true;
 }

@@ -228,6 +228,25 @@ static void measure_next_scale(const struct bench_setting *setting, const char *
     bench_fleet_free(large->fleet);
 }
 
+static void measure_progress(const struct bench_setting *setting, const char *name, const struct project projects[2]) {
+    enum { FOLDED_US = 5000000 }; /* more than two periods of the fold */
+    char paths[2][BENCH_PATH_BYTES];
+    struct bench_fleet *fleets[2];
+    struct bench_side sides[2];
+    struct bench_result results[BENCH_SIDES];
+    if (!bench_wants(setting, name)) return;
+    (void)usleep(FOLDED_US);
+    for (size_t i = 0; i < 2; i++) {
+        (void)snprintf(paths[i], sizeof paths[i], "%s/stages/%s/progress", projects[i].path, projects[i].screening);
+        fleets[i] = bench_fleet_new(projects[i].asker.self, 1, bench_readers(paths[i], 200));
+        sides[i] = bench_fleet_side(fleets[i]);
+    }
+    bench_compare(sides, 2, setting->rounds, setting->seconds, results);
+    bench_row(name, 1e6 / results[1].round.rate, "us", 1e6 / results[0].round.rate, 1 / results[1].ratio, NAN);
+    bench_fleet_free(fleets[0]);
+    bench_fleet_free(fleets[1]);
+}
+
 /* Through Next, which leaves deleted index entries in long runs. */
 static void use_up(struct project *project) {
     struct team *team = team_new(project, CLIENTS);
@@ -283,6 +302,7 @@ void bench_review(const struct bench_setting *setting) {
     const char *scale = getenv("BENCH_REVIEW_SCALE");
     unsigned size = scale == NULL ? LARGE : (unsigned)strtoul(scale, NULL, 10);
     bool scales = bench_wants(setting, "next-scale-used"), publishes = bench_wants(setting, "publish-scale");
+    scales |= bench_wants(setting, "progress-scale-used");
     char directory[BENCH_DIRECTORY_BYTES + 16];
     if (!scales && !publishes && !bench_wants(setting, "next-32") && !bench_wants(setting, "decide-10")) return;
     if (size < SMALL) bench_fail("BENCH_REVIEW_SCALE is at least %d", SMALL);
@@ -293,12 +313,14 @@ void bench_review(const struct bench_setting *setting) {
     struct bench_inside *inside = bench_inside_open(directory, BENCH_WORKERS);
     struct project projects[] = {project_of(bench_http_asker(process), SMALL),
                                  project_of(bench_http_asker(process), size)};
+    measure_progress(setting, "progress-scale", projects);
     measure_throughput(setting, inside, &projects[1], false);
     if (scales) measure_next_scale(setting, "next-scale", projects);
     measure_throughput(setting, inside, &projects[1], true);
     if (scales) {
         use_up(&projects[1]);
         measure_next_scale(setting, "next-scale-used", projects);
+        measure_progress(setting, "progress-scale-used", projects);
     }
     if (publishes) measure_publications(projects);
     free(projects[0].studies);

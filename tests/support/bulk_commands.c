@@ -16,9 +16,10 @@ void bulk_run_all(struct house *house, void (*budgeted)(const struct evd_command
         const char *body, *calls;
     } script[] = {
         {&evd_command_create_bulk_update, csv,
-         LEDGERED "get stagedUpload 1\n" BEGINS "insert bulkChunk 1\ninsert openOperation 1\n"},
+         LEDGERED "get stagedUpload 1\n" BEGINS "insert bulkChunk 1\ninsert openOperation 1\ninsert intent 1\n"},
         {&evd_command_list_bulk_update_rows, NULL, "get membership 1\nget operation 1\nscan bulkChange 1\n"},
-        {&evd_command_undo_bulk_update, NULL, LEDGERED "get operation 1\n" BEGINS "insert openOperation 1\n"},
+        {&evd_command_undo_bulk_update, NULL,
+         LEDGERED "get operation 1\n" BEGINS "insert openOperation 1\ninsert intent 1\n"},
         {&evd_command_release_bulk_update, "{\"reason\":\"R\"}",
          LEDGERED "get operation 1\n"}, /* nothing is quarantined */
     };

@@ -249,6 +249,7 @@ static struct reply reply_of(const struct evd_call *call) {
     }
     json_error_t error;
     reply.text = strndup(call->receipt.bytes, call->receipt.size_bytes);
+    if (call->command->endless) return reply; /* events are not JSON */
     reply.body = json_loads(reply.text, JSON_REJECT_DUPLICATES, &error);
     ck_assert_msg(reply.body != NULL, "%s: %s", error.text, reply.text);
     return reply;
@@ -314,7 +315,7 @@ bool asked_piece(struct asked *asked, struct streamed *streamed) {
     ck_assert_msg(evd_command_may_return(call->command, streamed->code), "%s may not answer %s", call->command->name,
                   evd_outcome_entry_of(streamed->code)->name);
     add_piece(streamed, streamed->code == EVD_OK ? call->receipt : none);
-    return streamed->code == EVD_OK && call->stream.more;
+    return streamed->code == EVD_OK && call->stream.more && !(call->command->endless && streamed->pieces > 1);
 }
 
 struct streamed ask_streamed(struct house *house, const struct evd_command *command, struct evd_ids ids,

@@ -88,27 +88,34 @@ static void set_up(struct run *run) {
 struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct run run = {.house = house, .budgeted = budgeted, .key = 70000};
     set_up(&run);
-    step(&run, &evd_command_open_batch, 0, 12, json_of("{'planVersion':0,'count':1}"));
+    step(&run, &evd_command_open_batch, 0, 13, json_of("{'planVersion':0,'count':1}"));
     run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 17, json_of("{}")), "study");
     step(&run, &evd_command_claim_study, 2, 14, json_of("{}"));
     step(&run, &evd_command_renew_claim, 2, 8, json_of("{}"));
     step(&run, &evd_command_list_claims, 0, 4, NULL);
     step(&run, &evd_command_leave_claim, 1, 12, json_of("{}"));
     step(&run, &evd_command_skip_study, 1, 12, NULL);
-    step(&run, &evd_command_release_claim, 0, 13, json_of("{'reviewerId':%s}", quote(person(2)).text));
+    step(&run, &evd_command_release_claim, 0, 15, json_of("{'reviewerId':%s}", quote(person(2)).text));
     step(&run, &evd_command_list_pool_events, 0, 4, NULL);
-    step(&run, &evd_command_decide, 2, 15, json_of("{'profileVersion':1,'decision':'exclude'}"));
+    step(&run, &evd_command_decide, 2, 16, json_of("{'profileVersion':1,'decision':'exclude'}"));
     struct quoted first = quote(imports_id(&run.last, "decisionId")), stage = quote(run.ids.stage);
-    step(&run, &evd_command_complete_and_decide, 1, 30, json_of(COMPLETE_AND_DECIDE, stage.text));
+    step(&run, &evd_command_complete_and_decide, 1, 31, json_of(COMPLETE_AND_DECIDE, stage.text));
     struct quoted second = quote(imports_id(&run.last, "decisionId"));
     struct quoted base =
         quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));
-    step(&run, &evd_command_duplicate_unit, 1, 28, json_of(DUPLICATE, stage.text, base.text));
+    step(&run, &evd_command_duplicate_unit, 1, 29, json_of(DUPLICATE, stage.text, base.text));
     step(&run, &evd_command_list_work, 1, 6, NULL);
     step(&run, &evd_command_list_conflicts, 0, 5, NULL);
     step(&run, &evd_command_adjudicate, 0, 16, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
+    step(&run, &evd_command_get_progress, 0, 6, NULL);
+    step(&run, &evd_command_rebuild_progress, 0, 5, NULL);
+    json_t *notice = json_array_get(json_object_get(step(&run, &evd_command_list_inbox, 2, 4, NULL)->body, "items"), 0);
+    step(&run, &evd_command_mark_read, 2, 3, json_of("{'ids':['%s']}", text_of(&(struct reply){.body = notice}, "id")));
+    step(&run, &evd_command_set_mail_preference, 2, 1, json_of("{'enabled':false}"));
+    step(&run, &evd_command_get_mail_preference, 2, 1, NULL);
+    step(&run, &evd_command_stream_events, 2, 2, NULL);
     reply_done(&run.last);
     return run.ids;
 }

@@ -5,8 +5,10 @@ import { Commands } from './commands.js';
 import { Draft, type DraftOptions, type Opened } from './draft/draft.js';
 import { browserChannel, claimTab, type Channel, type Locks, type Tab } from './draft/tabs.js';
 import { randomUuid, storeOf, type TextStore } from './environment.js';
+import { Events } from './events.js';
 import { Exports } from './exports.js';
 import { StudyLocks } from './locks.js';
+import { Notices } from './notices.js';
 import { Operations } from './operations.js';
 import { Reads } from './reads.js';
 import { Wire, type WireOptions } from './wire.js';
@@ -28,6 +30,8 @@ export type ClientOptions = WireOptions & {
 export class Client {
   readonly wire: Wire;
   readonly commands: Commands;
+  readonly events: Events;
+  readonly notices: Notices;
   readonly claims: Claims;
   readonly reads: Reads;
   readonly studyLocks: StudyLocks;
@@ -46,6 +50,8 @@ export class Client {
     this.#channel = options.channel === undefined ? browserChannel() : options.channel;
     this.wire = new Wire(options);
     this.commands = new Commands(this.wire, within(this.#own, `${options.person} `), options.uuid ?? randomUuid);
+    this.events = new Events(this.wire);
+    this.notices = new Notices(this.wire);
     this.claims = new Claims({ wire: this.wire, commands: this.commands, pageId: async () => (await this.tab).id });
     this.reads = new Reads(this.wire);
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);

@@ -49,6 +49,9 @@ struct evd_edge_options {
     const char *version;               /* of the program */
     const char *profile;               /* of its build */
     unsigned store_format;
+    size_t event_streams; /* open at once; needs `operations` */
+    int64_t event_interval_ms;
+    bool sends_mail;
 };
 
 /* What may change while the daemon runs. Texts are copied. */

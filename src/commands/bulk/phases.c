@@ -1,6 +1,7 @@
 /* The phases of a bulk update after planning. */
 #include "commands/bulk/bulk.h"
 #include "evidenced/commands/plans.h"
+#include "evidenced/effects/statistics.h"
 #include "evidenced/runtime/bulk_lock.h"
 
 enum { QUARANTINE_POLL_MS = 2000 };
@@ -133,6 +134,7 @@ static bool write_study(struct evd_call *call, struct evd_bulk_batch *batch, siz
     if (restores) study->maintenance_sequence += 2; /* the two writes cancel out, so the import can still be undone */
     if (change->after->fields != 0) evd_identities_move(&batch->identities, batch->studies[at], study);
     EVD_REPLACE_RECORD(call, study, study);
+    evd_statistics_record(call, batch->studies[at], study);
     return true;
 }
 

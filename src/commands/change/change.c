@@ -4,6 +4,7 @@
  */
 #include "commands/publication/definition.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/read/change_request.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -121,6 +122,8 @@ static void request_derive(struct evd_call *call) {
     change->record->command = evd_text_from(change->requested.command->name);
     EVD_INSERT_RECORD(call, change_request, change->record);
     EVD_INSERT_RECORD(call, change_body, &body);
+    evd_notify_members(call, (struct evd_notice){EVD_NOTICE_CHANGE_REQUESTED, body.base.id, change->record->study},
+                       EVD_CAN_ADMINISTER);
     evd_receipt_of_record(call, &change->record->base);
 }
 
@@ -196,6 +199,9 @@ static void decide(struct evd_call *call, enum evd_change_state state) {
     record->open_in = evd_uuid_nil();
     record->decided_by = call->caller;
     record->decided_at = call->now_ms;
+    evd_notices_resolve(call, record->base.id);
+    evd_notify(call, (struct evd_notice){EVD_NOTICE_CHANGE_DECIDED, record->base.id, record->study},
+               record->requested_by);
     record->comment = ((const struct evd_decide_change_request *)call->request)->comment;
     record->operation = call->made;
     EVD_REPLACE_RECORD(call, change_request, record);

@@ -1,5 +1,6 @@
 /* A pool's records, and its background work: filling the entries, and removing expired claims. */
 #include "commands/claim/claim.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/operation/job.h"
 #include "evidenced/operation/phase.h"
 
@@ -34,6 +35,13 @@ void evd_pool_log(struct evd_call *call, enum evd_pool_event_kind kind, struct e
                                    .actor = call->caller,
                                    .at = call->now_ms};
     EVD_INSERT_RECORD(call, pool_event, &event);
+    struct evd_notice notice = {
+        .kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = call->ids.stage, .study = call->ids.study};
+    if (kind == EVD_POOL_CLAIM_RELEASED) notice.kind = EVD_NOTICE_CLAIM_RELEASED;
+    if (kind == EVD_POOL_BATCH_OPENED)
+        evd_notify_members(call, notice, EVD_CAN_EXTRACT);
+    else
+        evd_notify(call, notice, reviewer);
 }
 
 struct fill {

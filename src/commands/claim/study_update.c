@@ -1,6 +1,7 @@
 #include "commands/claim/claim.h"
 #include "commands/gold/gold.h"
 #include "evidenced/domain/screening.h"
+#include "evidenced/effects/statistics.h"
 
 enum { USUAL_STAGES = 32 };
 
@@ -175,6 +176,7 @@ void evd_study_update_write(struct evd_call *call, const struct evd_study_update
     write_outcomes(call, update);
     evd_tasks_update(call, update);
     EVD_REPLACE_RECORD(call, study, update->study);
+    evd_statistics_record(call, update->before, update->study);
     for (size_t i = 0; i < update->workflow->count; i++) {
         const struct evd_stage_rules *rules = &update->workflow->stages[i];
         if (!evd_pool_is_indexed(rules)) continue;
@@ -187,6 +189,7 @@ void evd_study_update_write(struct evd_call *call, const struct evd_study_update
 
 void evd_study_insert(struct evd_call *call, const struct evd_workflow *workflow, struct evd_study *study) {
     EVD_INSERT_RECORD(call, study, study);
+    evd_statistics_record(call, NULL, study);
     for (size_t i = 0; i < workflow->count; i++) {
         if (!evd_pool_is_indexed(&workflow->stages[i])) continue;
         struct evd_pool_entry *entry = evd_pool_entry_of(&workflow->stages[i], study, evd_call_arena(call));

@@ -2,6 +2,7 @@
  * Publication. Phase 1 is the command, at constant cost; phase 2 is the operation that it begins.
  */
 #include "commands/publication/publication.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/runtime/bulk_lock.h"
 
 struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid preview_digest) {
@@ -58,6 +59,8 @@ evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publicat
     if (head->form != NULL) head->form->paused_until = operation->stalls_at;
     evd_head_write(call, head);
     evd_definition_event_write(call, head->record, EVD_EVENT_PUBLISHED, event);
+    evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_PUBLISHED, .subject = change.head},
+                       EVD_CAN_EXTRACT);
     return operation->base.id;
 }
 

@@ -3,6 +3,7 @@
  * frees the place of a reviewer who has left: the version is that reviewer's, and says who made it.
  */
 #include "commands/session/session.h"
+#include "evidenced/effects/notice.h"
 
 struct withdraw {
     struct evd_session_reads read;
@@ -63,6 +64,9 @@ static void withdraw_derive(struct evd_call *call) {
                                           .pins = state->read.base_pins,
                                           .exposed = &state->exposed};
     evd_session_write(call, &state->read, &outcome, NULL, 0);
+    if (is_others(call))
+        evd_notify(call, (struct evd_notice){EVD_NOTICE_CLAIM_RELEASED, outcome.stage, call->ids.study},
+                   state->read.author);
 }
 
 #define WITHDRAWAL                                                                                                     \

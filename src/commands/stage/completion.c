@@ -6,6 +6,7 @@
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 
@@ -138,6 +139,8 @@ static bool commit(struct evd_call *call, struct evd_phase_step *step) {
         evd_phase_fail(step, EVD_NOT_READY);
     } else if (!step->operation->dry_run) {
         head->stage->status = evd_name_of(EVD_STAGE_STATUS_COMPLETED);
+        evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_STAGE_COMPLETED, .subject = head->record->id},
+                           EVD_CAN_READ);
         evd_fence_release(call, head);
         evd_definition_event_write(call, head->record, is_blocked ? EVD_EVENT_FORCE_COMPLETED : EVD_EVENT_COMPLETED,
                                    (struct evd_definition_event){.operation = step->operation->base.id});

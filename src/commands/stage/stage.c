@@ -2,6 +2,7 @@
  * A stage's settings: the first version, written with the stage, and later ones.
  */
 #include "commands/publication/definition.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
@@ -210,6 +211,8 @@ static void publish_derive(struct evd_call *call) {
     evd_definition_event_write(
         call, &stage->base, EVD_EVENT_SETTINGS_PUBLISHED,
         (struct evd_definition_event){.operation = operation->base.id, .seq = stage->settings_seq});
+    evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id},
+                       EVD_CAN_EXTRACT);
     evd_receipt_of_operation(call, operation);
 }
 

@@ -25,6 +25,11 @@ struct evd_verification {
     size_t part;
     struct evd_verify_place place;
     struct evd_index_audit audit;
+    struct evd_verify_recount {
+        evd_uuid state; /* of the stage's statistics when the recount began */
+        int64_t counted_to;
+        uint64_t remainder; /* their checksum, less that of the studies counted */
+    } recount;
     struct evd_verification_summary sum;
     int64_t form_seq; /* versions of the form that comes next that were looked at */
     evd_uuid last_study;
@@ -48,6 +53,8 @@ bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *ver
 bool evd_verify_indexes_report(struct evd_call *call, struct evd_verification *verification);
 
 extern const struct evd_verify_part evd_verify_review, evd_verify_tasks, evd_verify_gold, evd_verify_bulk_locks;
+
+extern const struct evd_verify_part evd_verify_statistics;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

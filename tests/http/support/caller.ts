@@ -13,6 +13,11 @@ export type Reply = Answer & { json: any; problem: Problem };
 type Raw = { key?: string | null; body?: unknown; text?: string | Uint8Array; headers?: Record<string, string>; token?: string | null };
 
 async function answerOf(response: Response): Promise<Answer> {
+  if (response.headers.get('content-type') === 'text/event-stream' && response.body !== null) { // endless: its first event
+    const reader = response.body.getReader(), text = new TextDecoder().decode((await reader.read()).value);
+    await reader.cancel();
+    return { status: response.status, headers: response.headers, text };
+  }
   return { status: response.status, headers: response.headers, text: await response.text() };
 }
 
