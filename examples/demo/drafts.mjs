@@ -64,7 +64,7 @@ async function typeInTheSecond(review, first, second) {
   expect(same(second.fields, first.fields), 'The second tab should show what was typed in the first.');
   const copy = await refusedAndKept(review, second, [second.type('adverseEventsDetail', TYPED_SECOND)]);
   holds(`It shows her ${counted(first.words.length, 'word')}. What she types here is refused, as DraftLeaseHeld: the ` +
-    `first tab holds the draft. Her ${counted(TYPED_SECOND, 'new word')} are kept beside it, as a copy.`);
+    `first tab holds the draft. Her ${counted(TYPED_SECOND, 'new word')} are stored as a conflict copy.`);
   return copy;
 }
 
@@ -87,7 +87,7 @@ async function typeTooLate(review, first, second) {
   const { copyId } = await second.adopt(copy);
   expect(second.fields.get('remarks') === first.fields.get('remarks'), 'The late words should be in the draft.');
   expect(copyId !== undefined, 'What the adopted copy replaced should be kept.');
-  holds('She adopts that copy too. It says more of the same field, so the field as it was is kept in its turn.');
+  holds('She adopts that copy too. It replaces a value, so the previous value becomes a new copy.');
 }
 
 async function saveIt(review, tab) {
@@ -114,7 +114,7 @@ export async function twoTabs(review, session) {
 }
 
 async function loseAnAnswer(review, tab, network) {
-  say('Ada types in a train. The daemon takes a word in, and the connection breaks before she is told.');
+  say('Ada types in a train. The daemon stores an autosave, but the response is lost.');
   await tab.typeAndSave('remarks', TYPED_IN_THE_TRAIN / 2);
   network.loseNextAnswer();
   await tab.typeAndSave('remarks', TYPED_IN_THE_TRAIN / 2);
@@ -146,8 +146,8 @@ async function typeThroughKill(review, tab, network, daemon, onTheWayBack) {
 }
 
 async function killWhileTyping(review, tab, network, daemon) {
-  say('She types on. Now the daemon is killed with -9 in the middle of it, again and again: while a word is on its way, ' +
-    'or while its answer is.');
+  say('She types on. Now the daemon is killed with -9 in the middle of it, again and again: during an autosave’s request ' +
+    'or its response.');
   const begun = tab.words.length;
   let landed = 0;
   for (let kill = 0; kill < KILLS; kill++) {
@@ -156,7 +156,7 @@ async function killWhileTyping(review, tab, network, daemon) {
   }
   const { etag } = await holdsExactly(review, tab, 'After the kills');
   expect(etag === tab.words.length, `${tab.words.length} words should have made etag ${tab.words.length}, not ${etag}.`);
-  holds(`${counted(KILLS, 'kill')} in ${counted(tab.words.length - begun, 'word')}: of the words under way ${landed} had ` +
+  holds(`${counted(KILLS, 'kill')} in ${counted(tab.words.length - begun, 'word')}: of the interrupted autosaves ${landed} had ` +
     `reached the disk, and ${KILLS - landed} had not. The tab sends each again as soon as the daemon is back. The draft ` +
     `holds all ${counted(tab.words.length, 'word')} in their order, and has changed ${counted(etag, 'time')}.`);
 }
@@ -174,7 +174,7 @@ async function saveTooLate(review, tab, others) {
   const before = await readDraft(review, tab.session);
   const late = tab.save();
   const refusal = await carryOut(review.daemon, tab.client, late);
-  expect(refusal.json?.outcome === 'AtCapacity', 'There should have been no place left for Ada.');
+  expect(refusal.json?.outcome === 'AtCapacity', 'There should have been no free slot for Ada.');
   const after = await readDraft(review, tab.session);
   expect(after.bytes.equals(before.bytes), 'A refused Save should not have touched the draft.');
   holds(`Ada’s Save is refused, as AtCapacity. Her draft is still there: the same ${counted(after.bytes.length, 'byte')}.`);
@@ -189,7 +189,7 @@ async function saveTooLate(review, tab, others) {
 
 /** A draft that everything happens to. `others`: three more reviewers. */
 export async function lostDraft(review, daemon, session, others) {
-  step('The lost draft that is not lost');
+  step('A draft survives failures');
   const network = new Network(daemon);
   await network.open();
   const client = new Client(() => network.port, session.reviewer.client.token);

@@ -45,7 +45,7 @@ async function choosePort(wish) {
     return port;
   }
   const port = Number(wish);
-  if (!Number.isInteger(port) || port < 1 || port > 65535) throw new Fault(`PORT=${wish} is no port.`);
+  if (!Number.isInteger(port) || port < 1 || port > 65535) throw new Fault(`PORT=${wish} is not a valid port.`);
   if (await isFree(port)) return port;
   const other = await freePort(Math.max(port, USUAL_PORT));
   throw new Fault(`Port ${port} is taken, or not yours to use. Try: make run PORT=${other}`);
@@ -98,7 +98,7 @@ function tell(project, port, token, directory) {
   line(`export API=http://127.0.0.1:${port}${project.path}`);
   line(`\n${dim('# the first two studies')}`);
   line(`curl -sS -w '\\n' -H "Authorization: Bearer $TOKEN" "$API/studies?limit=2"`);
-  line(`\n${dim('# save an answer on the first one; send it twice, and the second answer is a replay of the first')}`);
+  line(`\n${dim('# save an answer on the first one; send it twice, and the second response is a replay of the first')}`);
   line(`curl -sSi -w '\\n' -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' ` +
     `-H 'Idempotency-Key: ${project.key}' -d '${body}' "${session}/save"`);
   line(`\n${dim('# read it back')}`);

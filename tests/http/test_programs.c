@@ -48,7 +48,7 @@ static const struct {
     {"evidencectl", "key old --key a --jwks b", 2, "key new"},
     {"evidencectl", "key new --key a", 2, "--jwks"},
     {"evidencectl", "token --key a --issuer i --audience a", 2, "--subject"},
-    {"evidencectl", "token --key a --issuer i --audience a --subject s more", 2, "`token` takes no words"},
+    {"evidencectl", "token --key a --issuer i --audience a --subject s more", 2, "`token` takes no arguments"},
     {"evidencectl", "token --key a --issuer i --audience a --subject s --ttl 0", 2, "--ttl"},
     {"evidencectl", "token --key a --issuer i --audience a --subject s --ttl 1h", 2, "--ttl"},
     {"evidencectl", "token --key a --issuer '' --audience a --subject s", 2, "--issuer must not be empty"},
