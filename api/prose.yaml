@@ -299,13 +299,13 @@ types:
     members: {version: The record's version after this.}
 
 enums:
-  operation_kind: "`publication`, `publicationPreview` and `stageCompletion` are begun by those commands, `reevaluation` by a change of policy, settings or bindings. `import` brings studies in, `importUndo` takes those of an import away again."
-  operation_phase: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`: adding studies; `undoing`: taking them away; `draining`: waiting for commands in flight; `verifying`: checking that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and still trying; `settled`: over."
+  operation_kind: "`publication`, `publicationPreview` and `stageCompletion` are begun by those commands, `reevaluation` by a change of policy, settings or bindings. `import` adds studies and `importUndo` removes them."
+  operation_phase: "`judging`: validating rows; `reporting`: storing the results; `applying`: adding studies; `undoing`: removing them; `draining`: waiting for commands in flight; `verifying`: checking that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and still trying; `settled`: finished."
   operation_status: "`running`, `succeeded` or `refused`. A refused import is rolled back, except for studies counted in `stayed`."
   draft_event_kind: An action on a draft (takeover, discard, release by an administrator) or on a conflict copy (adopt, discard).
-  exposure_class: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`); something (`informed`); it was not always said, or their role let them read a colleague's answers (`unknown`)."
-  integrity_check: "What was looked at: index entries against records (`index`; such a finding skips the other checks), published definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers (`identity`), what a study says of its sessions (`summary`), a session and its newest version (`session`), its draft (`draft`), a version and the one before (`version`), the command that made it (`ledger`), its answers (`pins`, `revision`, `head`), the order of it all (`stamp`), what reviewers were shown (`exposure`), imports (`operation`)."
-  copy_reason: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else (`sequence`), the content had changed (`precondition`), a Save or an adopted copy said nothing of it or something else (`leftOut`)."
+  exposure_class: "Whether the reviewer saw others' answers: declared none at every version (`independent`); saw some (`informed`); a declaration is missing, or their role let them read a colleague's answers (`unknown`)."
+  integrity_check: "The check: index entries against records (`index`; such a finding skips the other checks), published definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers (`identity`), study summaries (`summary`), a session and its newest version (`session`), its draft (`draft`), a version and the one before (`version`), the command that made it (`ledger`), its answers (`pins`, `revision`, `head`), stamp order (`stamp`), what reviewers were shown (`exposure`), imports (`operation`)."
+  copy_reason: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else (`sequence`), the content had changed (`precondition`), a Save or an adopted copy omitted or replaced it (`leftOut`)."
   copy_state: The state of a conflict copy.
   pool_state: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some (`inProgress`), the target is met (`ready`)."
   question_kind: How a question is answered.
@@ -378,10 +378,10 @@ outcomes:
   Locked:
     means: An administrator is updating many studies at once, this one among them. It takes minutes.
     when: The study is held by a bulk update, since `since`. Every write of the study is refused, and so are changes to the whole project.
-    do: Keep the draft and go on typing; send the same request with the same key when `Retry-After` (120 s) is over.
+    do: Keep the draft. Retry with the same key after `Retry-After` (120 s).
     members:
       reason: {type: string, enum: [bulkUpdate], description: What holds the lock.}
-      since: {type: string, format: date-time, description: Since when the study is held.}
+      since: {type: string, format: date-time, description: When the study was locked.}
     required: [since]
     example: {since: "2026-03-01T11:58:00.000Z"}
   Fenced:

@@ -74,14 +74,14 @@ async function workInPeace(review) {
   const { sessions, seconds } = await reviewStudies(review, 0, CALM);
   const waits = review.commands.reduce((sum, command) => sum + command.refusals.length, 0);
   holds(`${counted(sessions, 'session')} completed in ${seconds.toFixed(1)} s, ` +
-    (waits === 0 ? 'and nobody was turned away.' : `${counted(waits, 'call')} answered "busy" and sent again.`));
+    (waits === 0 ? 'and no request was rejected.' : `${counted(waits, 'call')} retried after Busy.`));
 }
 
 async function workThroughCrashes(review, daemon) {
   const begun = { kills: daemon.kills, unanswered: unansweredOf(review) };
-  step('The same, and the machine fails under them');
+  step('The same work, with crashes');
   say('Now the daemon kills itself (SIGKILL) in the middle of a commit: once just before its log is written, and ' +
-    'once just after, before anybody is told. It is started again at once, and browsers without an answer send the same ' +
+    'once just after, before it responds. It restarts, and browsers without a response send the same ' +
     'command with the same Idempotency-Key.');
   await daemon.stop();
   await daemon.start(['commit-before:120', 'commit-after:120']);
@@ -89,7 +89,7 @@ async function workThroughCrashes(review, daemon) {
   const kills = daemon.kills - begun.kills;
   expect(kills === 2, `The daemon should have been killed twice, and was ${kills} times.`);
   holds(`${counted(sessions, 'session')} completed in ${seconds.toFixed(1)} s, through ${counted(kills, 'kill')} and ` +
-    `${counted(unansweredOf(review) - begun.unanswered, 'call')} without an answer.`);
+    `${counted(unansweredOf(review) - begun.unanswered, 'call')} without a response.`);
 }
 
 const unansweredOf = (review) => review.commands.reduce((sum, command) => sum + command.unanswered, 0);
@@ -119,7 +119,7 @@ async function raceOfTwoTabs(review) {
   const problem = answers[lost].json;
   review.accept(tabs[won]);
   expect(problem.declared === base && problem.current === session.base, 'StaleBase should name both versions.');
-  holds(`One tab is saved. The other is answered StaleBase: it started from version ${short(problem.declared)}, and ` +
+  holds(`One tab is saved. The other gets StaleBase: it started from version ${short(problem.declared)}, and ` +
     `the current one is ${short(problem.current)}.`);
   const typed = JSON.parse(tabs[lost].body).answers.map(({ question, value }) => [question, value]);
   const shown = await review.read(session.reviewer.client, session.path);
@@ -132,7 +132,7 @@ async function raceOfTwoTabs(review) {
 const short = (id) => `${id.slice(0, 8)}…`;
 
 async function twins(review) {
-  step('A nervous double click');
+  step('Duplicate requests');
   const session = await freshSession(review, 1);
   const command = review.write(session, 'Save', [['remarks', 'Sent many times, saved once.']]);
   const answers = await Promise.all(Array.from({ length: TWINS }, () => (
@@ -149,7 +149,7 @@ async function droppedAnswer(review) {
   step('A dropped answer');
   const session = await freshSession(review, 2);
   const command = review.write(session, 'Save', [['remarks', 'The train went into a tunnel.']]);
-  say('Ada presses Save, and the connection is gone before the answer comes. Was it saved?');
+  say('Ada presses Save, and the connection drops before the response arrives. Was it saved?');
   await command.client.sendAndHangUp(command.path, command.body, command.key);
   note(command, null);
   const { base } = session;
@@ -159,7 +159,7 @@ async function droppedAnswer(review) {
     await pause(20); // it is carried out, or the daemon saw the line go dead first: both are allowed
   }
   const answer = await review.mustSend(command);
-  holds('Her browser asks again with the same key and gets the receipt: ' +
+  holds('Her browser retries with the same key and gets the receipt: ' +
     (answer.replayed ? 'it had been saved.' : 'it had not been saved, and is now.'));
   const again = await command.client.ask('POST', command.path, command);
   note(command, again);
@@ -195,7 +195,7 @@ async function crashesUpClose(review, daemon) {
   await crashInCommit(review, daemon, 3,
     { place: 'commit-before', landed: false, where: 'just before the commit reached the disk' });
   await crashInCommit(review, daemon, 4,
-    { place: 'commit-after', landed: true, where: 'just after, before Ada was answered' });
+    { place: 'commit-after', landed: true, where: 'just after, before Ada got the response' });
 }
 
 async function typing(review, binaries, directory, daemon) {
@@ -228,8 +228,8 @@ async function interruptedBulkUpdate(review, daemon) {
 }
 
 const remarks = {
-  StaleBase: 'the lost race: a conflict, nothing written',
-  AtCapacity: 'no place left: nothing written, the draft stays',
+  StaleBase: 'the conflicting Save: no new version',
+  AtCapacity: 'no free slot: the draft is preserved',
 };
 
 function tellCommands(review) {
@@ -245,11 +245,11 @@ function tellCommands(review) {
     ['about drafts', of('TakeOverDraft') + of('AdoptDraftCopy'), 'take over, adopt'],
     ['setting up', setUps], ['all', review.commands.length, 'each with an Idempotency-Key of its own']]);
   line();
-  table('How they were answered', [
+  table('Responses', [
     ['carried out', sum(({ firsts }) => firsts), 'the first receipt'],
     ['replayed', sum(({ replays }) => replays), 'the first receipt again'],
     ...[...refusals].map(([outcome, count]) => [outcome, count, remarks[outcome] ?? 'sent again later']),
-    ['no answer', sum(({ unanswered }) => unanswered), 'sent again with the same key'],
+    ['no response', sum(({ unanswered }) => unanswered), 'sent again with the same key'],
     ['sent in all', sent],
   ]);
 }
@@ -258,11 +258,11 @@ function tellTyping(review) {
   const sum = (pickOf) => review.tabs.reduce((total, { counts }) => total + pickOf(counts), 0);
   table('Autosaves', [['stored', sum(({ puts, patches }) => puts + patches), 'each once'],
     ['DraftLeaseHeld', sum(({ refused }) => refused), 'another tab writes: kept as a copy'],
-    ['no answer', sum(({ unanswered }) => unanswered), 'the same write sent again']]);
+    ['no response', sum(({ unanswered }) => unanswered), 'the same write sent again']]);
 }
 
 function tell(review, daemon, inCommits) {
-  step('What was done');
+  step('Totals');
   tellCommands(review);
   line();
   tellTyping(review);
@@ -426,7 +426,7 @@ async function play(binaries, directory) {
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     bad(error.message);
-    line(`The daemon’s last words:\n${daemon.log.slice(-5).join('\n')}`);
+    line(`The daemon’s last log lines:\n${daemon.log.slice(-5).join('\n')}`);
     line(`Its data is in ${directory}.`);
     process.exitCode = 1;
   } finally {

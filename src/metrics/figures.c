@@ -25,9 +25,10 @@
     X(CONNECTIONS, "evidenced_http_connections", "Open client connections.")                                           \
     X(OPERATIONS, "evidenced_operations_open", "Unfinished operations.")                                               \
     X(OPERATIONS_STALLED, "evidenced_operations_stalled", "Open operations that are past their time limit.")           \
-    X(OPERATIONS_STUCK, "evidenced_operations_stuck", "Of them, those that only a start or an operator moves again.")  \
+    X(OPERATIONS_STUCK, "evidenced_operations_stuck",                                                                  \
+      "Operations that cannot continue without a restart or an operator.")                                             \
     X(QUARANTINED, "evidenced_operations_quarantined", "Bulk updates that keep their locks until they are released.")  \
-    X(INSTANCES, "evidenced_instances", "Instances that write to this one's store, itself included.")                  \
+    X(INSTANCES, "evidenced_instances", "Instances registered in the store, including this one.")                      \
     X(MAY_WRITE, "evidenced_may_write", "1 if this instance may write.")                                               \
     X(CLOCK_SKEW, "evidenced_clock_skew_seconds", "This host's clock minus MongoDB's; 0 on the embedded store.")       \
     X(STORE_OPEN, "evidenced_store_open", "1 if the store accepts commits.")                                           \

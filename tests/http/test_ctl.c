@@ -286,7 +286,7 @@ static const struct {
     {"stage create x --form " NOBODY, 3, "unknownForm"},
     {"form create @/missing.json", 1, "missing.json: No such file or directory."},
     {"form create @", 1, "Is a directory"},
-    {"form create @/broken.json", 1, "broken.json, line 2, column 0: no JSON"},
+    {"form create @/broken.json", 1, "broken.json, line 2, column 0: invalid JSON"},
     {"form create @/odd.json", 3, "pointer: /surprise"},
     {"form create @/form.json --wait 0", 0, ""},
     {"form publish", 2, "takes FILE, or --form"},

@@ -8,16 +8,16 @@ image:
   pullPolicy: "" # empty: Kubernetes' default
 imagePullSecrets: [] # [{name: registry}]
 
-# Who may call: what a token's `iss` and `aud` must be, and the public keys it is checked against. The ConfigMap holds
-# jwks.json; new keys in it are taken up without a restart.
+# Authentication: the expected `iss` and `aud`, and the public keys. The ConfigMap holds
+# jwks.json; new keys in it are loaded without a restart.
 #   kubectl create configmap evidenced-jwks --from-file=jwks.json
 tokens:
   issuer: https://login.example.org
   audience: evidenced
   jwksConfigMap: evidenced-jwks
 
-# Where the ingress controller's pods are, by address or network: all who come through it share its address, and one's wrong
-# tokens would keep the others out. These are all private networks; yours is one of them.
+# The ingress controller's addresses or networks, exempt from the per-address limit on failed authentication.
+# The default lists all private networks; narrow it to yours.
 trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, "fc00::/7"]
 
 # Any other option of `evidenced --help`, by its name:
@@ -37,7 +37,7 @@ mongodb:
   secret: evidenced-mongodb
   port: 27017 # what the NetworkPolicy lets through
 
-# Daemons, with mongodb.uri. The embedded store has one, whatever stands here.
+# Daemons, with mongodb.uri. The embedded store always has one.
 replicas: 3
 
 # Study locks across the replicas; see docs/locks.md. The secret holds ca.crt, and POD.crt and POD.key for each pod.
@@ -54,7 +54,7 @@ networkPolicy:
   enabled: true
   monitoringNamespace: monitoring
 
-# docs/operating.md, "Sizing", says what this is made of.
+# docs/operating.md, "Sizing", explains these values.
 resources:
   requests:
     cpu: 250m

@@ -62,5 +62,5 @@ types:
       cancelledBy: Who asked to cancel it.
       leaseExpiresAt: Another daemon takes the operation over unless the lease is renewed by then.
       result: Left out for imports.
-      status: Is it under way, or how did it end?
+      status: Whether the operation is running, or how it ended.
       undoes: The import or bulk update that it undoes, if any.

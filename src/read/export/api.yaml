@@ -60,9 +60,9 @@ operations:
     tag: Exports
     summary: Read the export manifest
     description: |
-      Counts, the digests of the three files' bytes, and what each column means. It walks the same sessions as the files
-      do, so on a large project it takes as long. Its digests are those of the files when nothing was completed or
-      reopened between; of CSV files, with the same `spreadsheet` and `bom`.
+      Counts, the digests of the three files' bytes, and what each column means. It reads the same sessions as an export
+      and takes as long. The digests match exports made with the same `spreadsheet` and `bom`, unless a session was completed
+      or reopened in between.
     response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, formId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, formName: Extraction, note: "The completed sessions as they stood while this manifest was made.", largestStamp: "117203451199488007", studies: 1, reviewers: 1, sessions: 1, answers: 1, formVersions: [{formVersion: 1, sessions: 1, answers: 1}], files: [{name: answers.csv, contentType: "text/csv; charset=utf-8; header=present", records: 1, bytes: 512, sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}], columns: [{name: blinding, question: blinding, kind: choice, label: Who was blinded?, options: [{id: double, label: Double}]}]}
 
 types:
