@@ -186,7 +186,7 @@ static enum evd_ctl_exit run(struct evd_ctl *ctl) {
     const char *token = evd_ctl_member(response.json, "token");
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_RENEW_LOCK, NULL, NULL);
     call.content_type = "application/json";
-    call.body = evd_text_print(&ctl->arena, "{\"token\":\"%s\"}", token);
+    call.body = evd_text_print(&ctl->arena, "{\"token\":\"%s\",\"ignoreRecall\":true}", token);
     call.silence_s = KILL_AFTER_SECONDS;
     (void)signal(SIGCHLD, SIG_DFL); /* if it was ignored, the exit status would be lost */
     catch_signal(SIGALRM);
@@ -196,6 +196,7 @@ static enum evd_ctl_exit run(struct evd_ctl *ctl) {
     status = child < 0 ? EVD_CTL_FAIL(ctl, "The command cannot be started: %s.", strerrordesc_np(errno))
                        : (enum evd_ctl_exit)supervise(ctl, &call, pause_ms);
     (void)alarm(0);
+    call.body = evd_text_print(&ctl->arena, "{\"token\":\"%s\"}", token);
     evd_ctl_answer_done(&response);
     call.path = evd_ctl_path(ctl, EVD_CTL_PATH_RELEASE_LOCK, NULL);
     evd_ctl_wire_ask(ctl->wire, &call, &response);

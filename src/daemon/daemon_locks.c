@@ -99,6 +99,10 @@ void evd_daemon_follow_home_map(struct evd_daemon *daemon) {
     (void)uv_timer_start(&node->timer, on_timer, SYNC_INTERVAL_MS, SYNC_INTERVAL_MS);
 }
 
+void evd_daemon_reload_lock_certificates(struct evd_daemon *daemon) {
+    if (daemon->locks != NULL && daemon->locks->peers != NULL) evd_peers_reload(daemon->locks->peers);
+}
+
 void evd_daemon_stop_locks(struct evd_daemon *daemon) {
     evd_coordinator_stop(evd_locks_enter(evd_runtime_locks(daemon->runtime)));
     evd_locks_leave(evd_runtime_locks(daemon->runtime));

@@ -36,7 +36,10 @@ static struct evd_lock_entry *add(struct evd_coordinator *node, const struct evd
 }
 
 static void expire(struct evd_coordinator *node, struct evd_lock_entry *entry) {
-    if (entry->lock.held && node->now_ms >= entry->lock.expires_ms) evd_key_lock_end(node, entry, EVD_LOCK_EXPIRED);
+    if (entry->lock.held && node->now_ms >= entry->lock.expires_ms) {
+        bool recalled = evd_lock_is_contested(node, entry) && entry->lock.expires_ms == entry->lock.grace_ends_ms;
+        evd_key_lock_end(node, entry, recalled ? EVD_LOCK_REVOKED : EVD_LOCK_EXPIRED);
+    }
     if (entry->delegation.held && node->now_ms >= entry->delegation.expires_ms) evd_delegate_drop(node, entry);
 }
 

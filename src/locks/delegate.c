@@ -96,7 +96,11 @@ void evd_delegate_on_recall(struct evd_coordinator *node, struct evd_lock_entry 
     struct evd_delegation *delegation = &entry->delegation;
     if (!delegation->held) {
         if (message->origin.incarnation == node->stats.incarnation) release(node, entry, message->handle.token, true);
-    } else if (delegation->recalled_id == 0 && evd_lock_token_compare(delegation->token, message->handle.token) == 0) {
+    } else if (evd_lock_token_compare(delegation->token, message->handle.token) == 0) {
+        if (!evd_lock_is_contested(node, entry)) entry->lock.grace_ends_ms = delegation->expires_ms;
+        /* Long enough to span the pause between a waiting client's requests. */
+        delegation->contested_until_ms = node->now_ms + EVD_LOCK_RETRY_MS + evd_lock_delegation_ms(node, entry) / 8;
+        if (delegation->recalled_id != 0) return;
         delegation->recalled_id = node->counter;
         delegation->recalled_ms = node->now_ms;
         node->stats.events[EVD_LOCK_EVENT_RECALLED]++;

@@ -60,10 +60,13 @@ void evd_key_lock_end(struct evd_coordinator *node, struct evd_lock_entry *entry
 }
 
 /* Never shortens the lease: the holder may rely on an earlier response. */
-static void extend(const struct evd_coordinator *node, struct evd_lock_entry *entry, int64_t lease_ms) {
+static void extend(const struct evd_coordinator *node, struct evd_lock_entry *entry, int64_t lease_ms,
+                   bool ignore_recall) {
     int64_t expires_ms = node->now_ms + lease_ms;
     bool delegated = entry->lock.holder.token.generation > 0;
     if (delegated && expires_ms > entry->delegation.expires_ms) expires_ms = entry->delegation.expires_ms;
+    bool recalled = delegated && !ignore_recall && evd_lock_is_contested(node, entry);
+    if (recalled && expires_ms > entry->lock.grace_ends_ms) expires_ms = entry->lock.grace_ends_ms;
     if (expires_ms > entry->lock.expires_ms) entry->lock.expires_ms = expires_ms;
 }
 
@@ -86,8 +89,9 @@ enum evd_lock_status evd_key_lock_apply(struct evd_coordinator *node, struct evd
     enum evd_lock_status status = validate(entry, action, handle);
     if (status != EVD_LOCK_OK) return status;
     if (action == EVD_LOCK_ACQUIRE) lock->holder.scoped &= handle->scoped;
-    if (action == EVD_LOCK_ACQUIRE || action == EVD_LOCK_RENEW)
-        extend(node, entry, handle->lease_ms > 0 ? handle->lease_ms : lock->holder.lease_ms);
+    if (action == EVD_LOCK_ACQUIRE || action == EVD_LOCK_RENEW || action == EVD_LOCK_RENEW_PAST_RECALL)
+        extend(node, entry, handle->lease_ms > 0 ? handle->lease_ms : lock->holder.lease_ms,
+               action == EVD_LOCK_RENEW_PAST_RECALL);
     if (action == EVD_LOCK_RELEASE || action == EVD_LOCK_REVOKE)
         evd_key_lock_end(node, entry,
                          evd_uuid_equal(handle->caller, lock->holder.caller) ? EVD_LOCK_RELEASED : EVD_LOCK_REVOKED);
@@ -107,7 +111,8 @@ static void install_holder(struct evd_coordinator *node, struct evd_lock_entry *
     entry->lock.held = true;
     entry->lock.holder = *handle;
     entry->lock.expires_ms = node->now_ms;
-    extend(node, entry, handle->lease_ms);
+    entry->lock.grace_ends_ms = entry->delegation.expires_ms;
+    extend(node, entry, handle->lease_ms, false);
     if (entry->key.kind != EVD_LOCK_CLIENT) return;
     add_to_quota(node, &entry->key, handle->caller, 1);
     node->stats.held++;

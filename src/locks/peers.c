@@ -47,7 +47,7 @@ struct evd_peers {
     uv_thread_t thread;
     uv_tcp_t listener;
     uv_timer_t heartbeat, reload;
-    uv_async_t wake;
+    uv_async_t wake, reload_now;
     uv_mutex_t mutex;
     atomic_bool closing;
     bool accept_pending;
@@ -175,6 +175,7 @@ static bool send_message(void *self, int node, const struct evd_lock_message *me
 
 static void on_wake(uv_async_t *wake) {
     struct evd_peers *peers = wake->loop->data;
+    bool closing = atomic_load(&peers->closing); /* read first, so that the last releases are in the outboxes */
     for (int node = 0; node < peers->map.count; node++) {
         struct link *link = peers->nodes[node].link;
         if (link == NULL || !link->authenticated) continue;
@@ -185,7 +186,7 @@ static void on_wake(uv_async_t *wake) {
         BIO_free(outbox);
         flush(link);
     }
-    if (atomic_load(&peers->closing)) uv_stop(&peers->loop);
+    if (closing) uv_stop(&peers->loop);
 }
 
 /* Receiving. These functions return NULL, or the reason to close the connection. */
@@ -331,16 +332,29 @@ static void on_heartbeat(uv_timer_t *timer) {
     }
 }
 
-static void on_reload(uv_timer_t *timer) {
-    struct evd_peers *peers = timer->loop->data;
+static bool reload(struct evd_peers *peers) {
     char error[EVD_PEERS_ERROR_BYTES];
     SSL_CTX *context = evd_peer_tls_new(&peers->options, error);
     if (context == NULL) {
         log_event(peers, EVD_LOG_WARN, "lock-certificate-unusable", -1, error);
-        return;
+        return false;
     }
     SSL_CTX_free(peers->context);
     peers->context = context;
+    return true;
+}
+
+static void on_reload(uv_timer_t *timer) {
+    (void)reload(timer->loop->data);
+}
+
+static void on_reload_now(uv_async_t *request) {
+    struct evd_peers *peers = request->loop->data;
+    if (reload(peers)) log_event(peers, EVD_LOG_INFO, "lock-certificate-reloaded", -1, NULL);
+}
+
+void evd_peers_reload(struct evd_peers *peers) {
+    (void)uv_async_send(&peers->reload_now);
 }
 
 /* Lifecycle. */
@@ -365,6 +379,7 @@ static void destroy(struct evd_peers *peers) {
     uv_close((uv_handle_t *)&peers->heartbeat, NULL);
     uv_close((uv_handle_t *)&peers->reload, NULL);
     uv_close((uv_handle_t *)&peers->wake, NULL);
+    uv_close((uv_handle_t *)&peers->reload_now, NULL);
     (void)uv_run(&peers->loop, UV_RUN_DEFAULT);
     if (uv_loop_close(&peers->loop) != 0) abort();
     uv_mutex_destroy(&peers->mutex);
@@ -380,7 +395,8 @@ struct evd_peers *evd_peers_open(const struct evd_peers_options *options, char r
     struct evd_peers *peers = calloc(1, sizeof *peers);
     if (peers == NULL || uv_loop_init(&peers->loop) != 0 || uv_mutex_init(&peers->mutex) != 0 ||
         uv_tcp_init(&peers->loop, &peers->listener) != 0 || uv_timer_init(&peers->loop, &peers->heartbeat) != 0 ||
-        uv_timer_init(&peers->loop, &peers->reload) != 0 || uv_async_init(&peers->loop, &peers->wake, on_wake) != 0)
+        uv_timer_init(&peers->loop, &peers->reload) != 0 || uv_async_init(&peers->loop, &peers->wake, on_wake) != 0 ||
+        uv_async_init(&peers->loop, &peers->reload_now, on_reload_now) != 0)
         abort();
     peers->loop.data = peers;
     peers->options = *options;

@@ -28,6 +28,7 @@ struct evd_key_lock {
     bool held;
     struct evd_lock_handle holder; /* the last one when not held */
     int64_t expires_ms;
+    int64_t grace_ends_ms;       /* a recall revokes the holder then: the delegation's end when the recall began */
     struct evd_lock_token ended; /* the last token that lost the lock, and why */
     enum evd_lock_status end_cause;
     int writes; /* in flight */
@@ -38,8 +39,9 @@ struct evd_delegation {
     bool held, needs_barrier;
     struct evd_lock_token token;
     int64_t expires_ms, retry_ms, recalled_ms;
-    int64_t floor_id;    /* replies to requests up to this id are stale */
-    int64_t recalled_id; /* waiters with a later id need a new delegation; 0: not recalled */
+    int64_t contested_until_ms; /* the home repeats its recall for as long as another node waits */
+    int64_t floor_id;           /* replies to requests up to this id are stale */
+    int64_t recalled_id;        /* waiters with a later id need a new delegation; 0: not recalled */
     enum evd_lock_status last_reply;
 };
 
@@ -96,6 +98,10 @@ static inline int64_t evd_lock_with_margin(int64_t duration_ms) {
 
 static inline int64_t evd_lock_delegation_ms(const struct evd_coordinator *node, const struct evd_lock_entry *entry) {
     return entry->key.kind == EVD_LOCK_LANE ? EVD_LOCK_LANE_DELEGATION_MS : node->map.delegation_ms;
+}
+
+static inline bool evd_lock_is_contested(const struct evd_coordinator *node, const struct evd_lock_entry *entry) {
+    return node->now_ms < entry->delegation.contested_until_ms;
 }
 
 /* coordinator.c */

@@ -38,8 +38,9 @@ struct evd_outcome evd_lock_outcome(enum evd_lock_status status) {
     case EVD_LOCK_EXPIRED: return WITH_CAUSE(EVD_LOCK_NOT_HELD, "expired", "The lock's lease has expired.");
     case EVD_LOCK_RELEASED: return WITH_CAUSE(EVD_LOCK_NOT_HELD, "released", "The lock has already been released.");
     case EVD_LOCK_REVOKED:
-        return WITH_CAUSE(EVD_LOCK_NOT_HELD, "revoked",
-                          "The lock was revoked by an administrator or by a change of the home map.");
+        return WITH_CAUSE(
+            EVD_LOCK_NOT_HELD, "revoked",
+            "The lock was revoked by an administrator, a waiter on another node or a change of the home map.");
     case EVD_LOCK_SUPERSEDED:
         return WITH_CAUSE(EVD_LOCK_NOT_HELD, "superseded",
                           "The study has been locked again since this token was issued.");

@@ -3,6 +3,7 @@
  */
 #include "../support/behind.h"
 #include "../support/calls.h"
+#include "../support/imports.h"
 #include "../support/scripted_store.h"
 
 #include "evidenced/commands/lock_node.h"
@@ -251,7 +252,30 @@ START_TEST(verify_reports_a_damaged_token) {
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: locks", verify_reports_a_damaged_token,
+START_TEST(undoing_an_import_removes_a_study_that_was_only_locked) {
+    struct imports imports;
+    start();
+    restart_as_lock_node();
+    restart_as_lock_node(); /* from now on, a first acquisition writes the study */
+    evd_test_clock_advance(&house.clock, 60000);
+    imports_open(&imports, &house);
+    evd_uuid import = imports_begin(&imports, 700, &(struct import_file){.content = "title\nOnly locked\n"});
+    imports_run(&imports);
+    json_t *rows = imports_rows(&imports, import, "added");
+    const char *study = json_string_value(json_object_get(json_array_get(rows, 0), "studyId"));
+    ck_assert(evd_uuid_parse(evd_text_from(study), &house.study));
+    expect_stored(acquire(1, LOCK_BODY("")));
+    struct reply undo = imports_undo(&imports, house.admin, 701, import);
+    imports_run(&imports);
+    expect(request(&evd_command_get_lock, 1, NULL), EVD_NOT_FOUND, NULL);
+    reply_done(&undo);
+    json_decref(rows);
+    imports_close(&imports);
+    house_close(&house);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: locks", undoing_an_import_removes_a_study_that_was_only_locked, verify_reports_a_damaged_token,
               a_waiter_holds_no_worker_and_gets_the_lock_when_the_lease_ends,
               a_scoped_lock_ends_with_its_command_unless_upgraded_and_a_replay_needs_no_lock,
               a_commit_delayed_past_a_successors_barrier_is_refused,

@@ -25,8 +25,8 @@ export class StudyLocks {
     return this.#commands.send('post', LOCK, { path, body: { lockId: this.#uuid(), ...options } }, patience);
   }
 
-  renew(path: StudyPath, token: string, patience: Patience = {}): Promise<LockResult> {
-    return this.#commands.send('post', `${LOCK}/renew`, { path, body: { token } }, patience);
+  renew(path: StudyPath, token: string, { ignoreRecall = false, ...patience }: Patience & { ignoreRecall?: boolean } = {}): Promise<LockResult> {
+    return this.#commands.send('post', `${LOCK}/renew`, { path, body: { token, ignoreRecall } }, patience);
   }
 
   release(path: StudyPath, token: string, patience: Patience = {}): Promise<LockResult> {

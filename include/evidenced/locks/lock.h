@@ -42,6 +42,7 @@ bool evd_lock_token_parse(struct evd_text text, struct evd_lock_token *ret_token
 enum evd_lock_action {
     EVD_LOCK_ACQUIRE, /* re-entrant for the same caller and lock id */
     EVD_LOCK_RENEW,
+    EVD_LOCK_RENEW_PAST_RECALL, /* not limited by a recall's grace period */
     EVD_LOCK_RELEASE,
     EVD_LOCK_REVOKE, /* release, whoever the holder is */
     EVD_LOCK_CHECK,  /* before a write under the lock */

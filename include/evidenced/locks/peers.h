@@ -23,4 +23,7 @@ struct evd_peers_options {
 struct evd_peers *evd_peers_open(const struct evd_peers_options *options, char ret_error[EVD_PEERS_ERROR_BYTES]);
 void evd_peers_close(struct evd_peers *peers);
 
+/** Reads the PEM files again, for new connections. Unusable files are logged and change nothing. From any thread. */
+void evd_peers_reload(struct evd_peers *peers);
+
 #endif

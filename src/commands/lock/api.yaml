@@ -65,7 +65,10 @@ types:
       nodeOnly: Exclude only lockers on this node. In a cluster, other nodes can then have holders of their own.
   renew_lock_request:
     description: The lock to renew.
-    members: {token: The lock's token., leaseMs: "The new lease, from now. Default: as first requested."}
+    members:
+      token: The lock's token.
+      leaseMs: "The new lease, from now. Default: as first requested."
+      ignoreRecall: Keep the lock however long a caller on another node waits. Without this, it is revoked within one delegation length.
   release_lock_request:
     description: The lock to release.
     members: {token: The lock's token.}

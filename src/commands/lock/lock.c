@@ -156,8 +156,9 @@ static struct evd_outcome renew_refuse(struct evd_call *call) {
 }
 
 static void renew_derive(struct evd_call *call) {
-    call->locking.lock.action = EVD_LOCK_RENEW;
-    call->locking.lock.handle.lease_ms = ((const struct evd_renew_lock_request *)call->request)->lease_ms;
+    const struct evd_renew_lock_request *request = call->request;
+    call->locking.lock.action = request->ignore_recall ? EVD_LOCK_RENEW_PAST_RECALL : EVD_LOCK_RENEW;
+    call->locking.lock.handle.lease_ms = request->lease_ms;
 }
 
 static enum evd_next_step renew_then(struct evd_call *call) {

@@ -41,8 +41,8 @@ struct evd_mongo {
     int64_t message_ms; /* the longest one message may take */
     bool is_sharded;
     atomic_bool has_primary;
-    atomic_bool saw_conflict; /* since the last search for abandoned transactions */
-    atomic_llong clock_skew_ms;
+    atomic_bool saw_conflict;              /* since the last search for abandoned transactions */
+    int64_t clock_skew_ms, clock_error_ms; /* guarded by the mutex */
     atomic_ullong commits, conflicts, unknown, messages, waited_us;
     atomic_llong mended_ms; /* when it was last looked whether something is missing; 0: never */
     pthread_mutex_t mutex;  /* of the complaint */

@@ -12,11 +12,14 @@ enum { SETUP_MS = INT32_MAX };
 static void update_clock_skew(struct evd_mongo *store, const bson_t *hello, int64_t sent_ms) {
     bson_iter_t time;
     if (!bson_iter_init_find(&time, hello, "localTime")) return;
-    int64_t server_ms = bson_iter_date_time(&time), skew_ms = atomic_load(&store->clock_skew_ms);
+    int64_t server_ms = bson_iter_date_time(&time);
     int64_t min_ms = sent_ms - server_ms, max_ms = evd_clock_wall_ms(store->clock) - server_ms;
-    if (skew_ms < min_ms) skew_ms = min_ms;
-    if (skew_ms > max_ms) skew_ms = max_ms;
-    atomic_store(&store->clock_skew_ms, skew_ms);
+    if (max_ms < min_ms) return; /* the clock was set back meanwhile */
+    (void)pthread_mutex_lock(&store->mutex);
+    if (store->clock_skew_ms < min_ms) store->clock_skew_ms = min_ms;
+    if (store->clock_skew_ms > max_ms) store->clock_skew_ms = max_ms;
+    store->clock_error_ms = max_ms - min_ms + 1;
+    (void)pthread_mutex_unlock(&store->mutex);
 }
 
 static bool ping(struct evd_mongo *store, mongoc_client_t *client) {
@@ -47,15 +50,18 @@ static struct evd_store_result mongo_probe(struct evd_store *base, int64_t deadl
 
 static void mongo_figures(struct evd_store *base, struct evd_store_figures *ret_figures) {
     struct evd_mongo *store = (struct evd_mongo *)base;
+    (void)pthread_mutex_lock(&store->mutex);
     *ret_figures = (struct evd_store_figures){
         .commits = atomic_load(&store->commits),
         .conflicts = atomic_load(&store->conflicts),
         .unknown = atomic_load(&store->unknown),
         .messages = atomic_load(&store->messages),
         .waited_us = atomic_load(&store->waited_us),
-        .clock_skew_ms = atomic_load(&store->clock_skew_ms),
+        .clock_skew_ms = store->clock_skew_ms,
+        .clock_error_ms = store->clock_error_ms,
         .open = atomic_load(&store->has_primary),
     };
+    (void)pthread_mutex_unlock(&store->mutex);
 }
 
 static void mongo_complaint(struct evd_store *base, char ret_complaint[EVD_STORE_COMPLAINT_BYTES]) {

@@ -131,15 +131,16 @@ async function local(): Promise<void> {
   const daemon = await Daemon.start(), review = await Review.ready(daemon);
   await measure('lock-free', [locker(daemon, review)]);
   await measure('lock-contended', times(10, () => locker(daemon, review)), redis);
+  await locksOff(daemon);
   await daemon.done();
 }
 
-/** Ten reviewers save on one study through three daemons. */
+/** Ten reviewers save on one study through the daemons. */
 async function savers(daemons: Daemon[]) {
   const review = await Review.ready(daemons[0]!, 1, { target: 10 });
   let saved = 0;
   const steps = await Promise.all(times(10, async index => {
-    const post = httpClient(daemons[index % 3]!.api, (await review.member('reviewer')).token);
+    const post = httpClient(daemons[index % daemons.length]!.api, (await review.member('reviewer')).token);
     let last: Schemas['SessionReceipt'] | undefined;
     return async () => {
       const answers = [{ question: 'participants', value: ++saved, baseRevision: last?.answers[0]?.revision ?? null }];
@@ -150,12 +151,40 @@ async function savers(daemons: Daemon[]) {
   return { steps, samples: [] as Sample[], conflictsPerSave };
 }
 
-/** Alternates with a fleet that has no home map, so that both see the same machine. */
+/** The sides take turns, so that all see the same machine. */
+async function alternate(sides: { steps: Step[]; samples: Sample[] }[]): Promise<void> {
+  for (let round = 0; round < 4; round++)
+    for (const side of sides) side.samples.push(await sample(side.steps, Number(seconds) * 1000));
+}
+
+/** Saves without a home map, relative to the release before locks if RELEASED_BIN names an optimised build of it. */
+async function locksOff(daemon: Daemon): Promise<void> {
+  const released = process.env['RELEASED_BIN'] === undefined ? null : await Daemon.start({}, {}, true);
+  const now = await savers([daemon]), before = released && await savers([released]);
+  await alternate(before === null ? [now] : [before, now]);
+  summarise('lock-off-save', now.samples, before && summarise('lock-off-save-released', before.samples));
+  await released?.done();
+}
+
+/** A barrier is a majority write, so its backlog is the other writes that the store has to commit. */
+async function recovery(daemons: Daemon[], review: Review): Promise<void> {
+  const recover = [locker(daemons[0]!, review, () => review.studies.pop()!)], keys = Math.floor(review.studies.length / 3);
+  const idle = await measure('lock-recovery', recover, null, keys), writers: Step[] = [];
+  for (const count of [10, 40]) {
+    while (writers.length < count) writers.push(...(await savers(daemons)).steps);
+    let running = true;
+    const backlog = writers.map(async write => { while (running) await write(); });
+    await measure(`lock-recovery-backlog-${count}`, recover, idle, keys);
+    running = false;
+    await Promise.all(backlog);
+  }
+}
+
+/** Compares with a fleet that has no home map. */
 async function lanes(daemons: Daemon[]): Promise<void> {
   const first = await Daemon.start(), plain = [first, await first.beside(), await first.beside()];
   const off = await savers(plain), on = await savers(daemons);
-  for (let round = 0; round < 4; round++)
-    for (const side of [off, on]) side.samples.push(await sample(side.steps, Number(seconds) * 1000));
+  await alternate([off, on]);
   summarise('lock-lanes', on.samples, summarise('lock-lanes-off', off.samples));
   report('lock-lanes-conflicts', await on.conflictsPerSave(), '/save', await off.conflictsPerSave());
   for (const daemon of plain.reverse()) await daemon.done();
@@ -175,7 +204,7 @@ async function cluster(): Promise<void> {
   const restarted = performance.now();
   await Promise.all(review.studies.splice(0, 20).map(study => locker(daemons[0]!, review, () => study)()));
   report('lock-quarantine', performance.now() - restarted, 'ms', 5000);
-  await measure('lock-recovery', [locker(daemons[0]!, review, () => review.studies.pop()!)], null, review.studies.length);
+  await recovery(daemons, review);
   for (const daemon of daemons.reverse()) await daemon.done();
 }
 

@@ -1,7 +1,8 @@
 // Locks across three real daemons. Nodes a and b reach c through a proxy, which can partition it.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -55,6 +56,18 @@ test('a lock taken at one node is retried, used and released at the others', asy
   });
   await hold(jobs[1]!, study);
   assert.ok(await metric(daemons, 'evidenced_lock_events_total{event="barrier"}') > 0);
+});
+
+test('a waiter on another node revokes a renewing holder, but not lock run', async () => {
+  const study = studies['a']![2]!, token = await hold(jobs[0]!, study), next = hold(jobs[1]!, study);
+  await until('the revocation', async () => (await jobs[0]!.post(`${study}/lock/renew`, { token })).status === 409);
+  assert.ok(await next > token);
+
+  const other = studies['a']![3]!;
+  const run = ctl(daemons[0]!, 'lock', 'run', '--project', review.project, '--study', other.split('/').pop()!, '--', 'sleep', '4');
+  await until('the command to start', async () => (await jobs[0]!.get(`${other}/lock`)).json.held);
+  await hold(jobs[1]!, other);
+  assert.deepEqual(await run, { status: 0, out: '', error: '' });
 });
 
 type Increment = { token: string; read: number; after: string; outcome: string };
@@ -168,4 +181,25 @@ test('a peer with a bad frame or certificate is disconnected', async () => {
     await daemon.done();
     assert.match(String(logged['reason']), reason);
   }
+});
+
+test('a reload takes up new certificates, and keeps the old ones while the files are unusable', async () => {
+  const [live = '', old = '', renewed = ''] = ['live', 'old', 'renewed'].map(name => join(certificates, name)), pair = await freePorts(2);
+  for (const directory of [old, renewed]) execFileSync('deploy/lock-certificates', [directory, 'a', 'b']);
+  cpSync(old, live, { recursive: true });
+  const daemon = await Daemon.start({ store: 'embedded', ...nodeOptions('b', pair[1]!, live), 'lock-homes': homesOf(['a', 'b'], pair) });
+  const reload = (event: string) => { daemon.signal('SIGHUP'); return daemon.logged(event); };
+  const heartbeat = async (directory: string) => {
+    const pem = (name: string) => readFileSync(join(directory, name));
+    const socket = connectTls({ host: '127.0.0.1', port: pair[1]!, servername: 'b', ca: pem('ca.crt'), cert: pem('a.crt'), key: pem('a.key') });
+    await once(socket, 'data').finally(() => socket.destroy());
+  };
+  writeFileSync(join(live, 'b.key'), 'half written');
+  assert.match(String((await reload('lock-certificate-unusable'))['reason']), /lock-key-file/);
+  await heartbeat(old);
+  cpSync(renewed, live, { recursive: true });
+  await reload('lock-certificate-reloaded');
+  await heartbeat(renewed);
+  await assert.rejects(heartbeat(old), /certificate/);
+  await daemon.done();
 });

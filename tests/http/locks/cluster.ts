@@ -23,9 +23,9 @@ export async function freePorts(count: number): Promise<number[]> {
 
 export const homesOf = (nodes: string[], ports: number[]): string => nodes.map((name, i) => `${name}=127.0.0.1:${ports[i]}`).join();
 
-export const nodeOptions = (name: string, port: number): Record<string, string> => ({
-  'lock-node': name, 'lock-listen': `127.0.0.1:${port}`, 'lock-ca-file': join(certificates, 'ca.crt'),
-  'lock-cert-file': join(certificates, `${name}.crt`), 'lock-key-file': join(certificates, `${name}.key`),
+export const nodeOptions = (name: string, port: number, directory = certificates): Record<string, string> => ({
+  'lock-node': name, 'lock-listen': `127.0.0.1:${port}`, 'lock-ca-file': join(directory, 'ca.crt'),
+  'lock-cert-file': join(directory, `${name}.crt`), 'lock-key-file': join(directory, `${name}.key`),
 });
 
 /** `dialled` differs from `ports` where a proxy is in between. */

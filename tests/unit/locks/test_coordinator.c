@@ -122,12 +122,39 @@ START_TEST(any_node_serves_a_lock_and_a_write_elsewhere_forces_the_barrier) {
 }
 END_TEST
 
-START_TEST(a_recall_closes_admission_but_lets_the_holder_renew) {
+START_TEST(a_recall_revokes_a_renewing_holder_when_its_delegation_would_have_ended) {
+    start();
+    request *lock = hold(B, 1), *next = acquire(C, 2, LONG_MS);
+    run_for(DELEGATION_MS - STEP_MS);
+    ck_assert_int_eq(use(B, EVD_LOCK_RENEW, lock)->expires_ms, lock->expires_ms);
+    ck_assert_int_eq(hold(B, 1)->expires_ms, lock->expires_ms);
+    EXPECT(next, PENDING);
+    run_for(STEP_MS);
+    expect_successor(next, lock, false);
+    ck_assert_int_eq(evd_coordinator_begin_write(at(B), lock), EVD_LOCK_REVOKED);
+}
+END_TEST
+
+START_TEST(a_waiter_that_gives_up_revokes_nothing) {
+    start();
+    request *lock = hold(B, 1);
+    for (int waiter = 2; waiter < 5; waiter++) {
+        request *brief = acquire(C, waiter, 0);
+        for (int i = 0; i < 50; i++) {
+            run_for(100);
+            EXPECT(use(B, EVD_LOCK_RENEW, lock), EVD_LOCK_OK);
+        }
+        EXPECT(brief, EVD_LOCK_CONTENDED);
+    }
+}
+END_TEST
+
+START_TEST(a_recall_closes_admission_even_if_the_holder_ignores_it) {
     start();
     request *lock = hold(B, 1), *remote = acquire(C, 2, LONG_MS), *local = acquire(B, 3, LONG_MS);
     for (int i = 0; i < 10; i++) {
         run_for(1000);
-        EXPECT(use(B, EVD_LOCK_RENEW, lock), EVD_LOCK_OK);
+        EXPECT(use(B, EVD_LOCK_RENEW_PAST_RECALL, lock), EVD_LOCK_OK);
     }
     EXPECT(remote, PENDING);
     run_for(DELEGATION_MS);
@@ -384,7 +411,9 @@ END_TEST
 EVD_TEST_MAIN("locks: coordinator", a_busy_lane_is_handed_on_after_a_short_turn,
               a_cold_lock_costs_one_round_trip_and_a_repeat_none, waiters_are_served_in_order_and_leave_nothing_behind,
               any_node_serves_a_lock_and_a_write_elsewhere_forces_the_barrier,
-              a_recall_closes_admission_but_lets_the_holder_renew, a_handoff_waits_for_a_write_that_outlives_its_lock,
+              a_recall_revokes_a_renewing_holder_when_its_delegation_would_have_ended,
+              a_waiter_that_gives_up_revokes_nothing, a_recall_closes_admission_even_if_the_holder_ignores_it,
+              a_handoff_waits_for_a_write_that_outlives_its_lock,
               a_delegation_runs_from_its_request_and_a_late_grant_is_rejected,
               the_home_outwaits_a_crashed_delegate_with_a_slower_clock,
               a_restarted_home_neither_grants_nor_extends_during_its_quarantine,

@@ -72,7 +72,7 @@ static void on_done(struct evd_lock_request *request) {
     client->waiting = false;
     if (request->status != EVD_LOCK_OK) return;
     if (request->action == EVD_LOCK_ACQUIRE) on_acquired(client);
-    if (request->action == EVD_LOCK_RENEW) believe(client);
+    if (request->action == EVD_LOCK_RENEW || request->action == EVD_LOCK_RENEW_PAST_RECALL) believe(client);
     if (request->action != EVD_LOCK_CHECK) return;
     client->writing = !request->remote && evd_coordinator_begin_write(at(client->node), request) == EVD_LOCK_OK;
     records[client->key].open_writes += (client->writing || request->remote) && passes_fence(client);
@@ -92,7 +92,8 @@ static void submit(struct client *client, enum evd_lock_action action) {
 }
 
 static void act(struct client *client) {
-    static const enum evd_lock_action of_holder[] = {EVD_LOCK_RENEW, EVD_LOCK_CHECK, EVD_LOCK_RELEASE};
+    static const enum evd_lock_action of_holder[] = {EVD_LOCK_RENEW, EVD_LOCK_RENEW_PAST_RECALL, EVD_LOCK_CHECK,
+                                                     EVD_LOCK_RELEASE};
     if (client->waiting) return;
     if (!client->writing && (below(5) == 0 || client->node >= cluster.map.count))
         client->node = below(cluster.map.count);
@@ -103,7 +104,7 @@ static void act(struct client *client) {
         records[client->key].open_writes -= settled && passes_fence(client);
         evd_coordinator_end_write(at(client->node), &client->request, settled);
     } else {
-        submit(client, client->holds_until_ms > cluster.now_ms ? of_holder[below(3)] : EVD_LOCK_ACQUIRE);
+        submit(client, client->holds_until_ms > cluster.now_ms ? of_holder[below(4)] : EVD_LOCK_ACQUIRE);
     }
     notify(client->node);
 }
