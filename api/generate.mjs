@@ -432,7 +432,7 @@ function operation(command) {
 function paths() {
   const made = {};
   for (const command of tables.commands) (made[command.path] ??= {})[command.method] = operation(command);
-  sharedResponse('Unready', ['StoreUnavailable', 'Draining']);
+  sharedResponse('Unready', ['StoreUnavailable', 'Draining', 'ClockDrift']);
   for (const [path, item] of Object.entries(prose.pages)) made[path] = item;
   return made;
 }

@@ -56,6 +56,7 @@ const struct evd_runtime_fleet *evd_daemon_fleet_new(struct evd_daemon *daemon) 
                                         .floor = EVD_RECORDS_FLOOR,
                                         .has_thread = true,
                                         .observer = {.self = daemon, .changed = on_changed, .inherited = on_inherited}};
+    options.max_clock_skew_ms = (int64_t)evd_config_number(daemon->config, EVD_CONFIG_MAX_CLOCK_SKEW_MS);
     daemon->fleet = evd_fleet_new(&options);
     return evd_fleet_hooks(daemon->fleet);
 }

@@ -14,6 +14,8 @@ bool evd_daemon_open_locks(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_
 /** Once the daemon may write: reads the home map now, and then periodically on the event loop. */
 void evd_daemon_follow_home_map(struct evd_daemon *daemon);
 
+void evd_daemon_reload_lock_certificates(struct evd_daemon *daemon);
+
 /** Ends all lock waits, so that shutdown need not wait for them, and returns idle delegations. */
 void evd_daemon_stop_locks(struct evd_daemon *daemon);
 

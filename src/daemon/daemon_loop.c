@@ -48,7 +48,9 @@ static enum evd_outcome_code outcome_of(enum evd_store_status status) {
 static void ask_store(struct evd_daemon *daemon) {
     struct evd_store_result result = evd_store_probe(daemon->store, evd_clock_monotonic_ms(daemon->clock));
     bool is_ready = result.status != EVD_STORE_OK || evd_daemon_has_place(daemon);
-    atomic_store(&daemon->probed, is_ready ? outcome_of(result.status) : EVD_STORE_IS_UNAVAILABLE);
+    enum evd_outcome_code code = is_ready ? outcome_of(result.status) : EVD_STORE_IS_UNAVAILABLE;
+    if (code == EVD_OK && daemon->fleet != NULL && evd_fleet_is_skewed(daemon->fleet)) code = EVD_CLOCK_DRIFT;
+    atomic_store(&daemon->probed, code);
 }
 
 static void tell_ready(struct evd_daemon *daemon, enum evd_outcome_code code) {
@@ -165,6 +167,7 @@ static void on_hang_up(uv_signal_t *signal, int number) {
     (void)number;
     evd_daemon_tell_reloading(signal->data);
     evd_daemon_reload(signal->data);
+    evd_daemon_reload_lock_certificates(signal->data);
     evd_daemon_tell_serving(signal->data);
 }
 

@@ -67,10 +67,15 @@ static struct evd_outcome may_write(void *self, int64_t began_in) {
     const struct evd_fleet *fleet = self;
     bool has_place = began_in != 0 && began_in == atomic_load(&fleet->place);
     if (!has_place || !evd_fleet_has_licence(fleet)) return evd_outcome_of(EVD_STORE_IS_UNAVAILABLE);
+    if (evd_fleet_is_skewed(fleet)) return evd_outcome_of(EVD_CLOCK_DRIFT);
     if (atomic_load(&fleet->holds_floor) || EVD_CANARY(WRITER_FLOOR_IGNORED)) return evd_ok();
     struct evd_outcome refused = evd_refused(EVD_REASON_WRITER_FLOOR, older);
     refused.for_now = true;
     return refused;
+}
+
+bool evd_fleet_is_skewed(const struct evd_fleet *fleet) {
+    return atomic_load(&fleet->is_skewed);
 }
 
 static bool is_alone(void *self) {
@@ -112,11 +117,12 @@ const struct evd_runtime_fleet *evd_fleet_hooks(struct evd_fleet *fleet) {
     return &fleet->hooks;
 }
 
-void evd_fleet_start(struct evd_fleet *fleet, struct evd_runtime *runtime, const struct evd_store *store) {
+void evd_fleet_start(struct evd_fleet *fleet, struct evd_runtime *runtime, struct evd_store *store) {
     const struct evd_fleet_options *options = &fleet->options;
     evd_uuid incarnation = evd_uuid_random(options->random);
     int64_t lease_ms = EVD_FLEET_LICENCE_MS + evd_store_lands_within_ms(store) + EVD_FLEET_MARGIN_MS;
     fleet->runtime = runtime;
+    fleet->store = store;
     fleet->asked.floor = options->floor;
     fleet->asked.own = (struct evd_instance){.base.id = incarnation,
                                              .incarnation = incarnation,

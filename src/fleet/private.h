@@ -41,12 +41,14 @@ struct evd_fleet {
     struct evd_fleet_options options;
     struct evd_runtime_fleet hooks;
     struct evd_runtime *runtime;
+    struct evd_store *store;
 
     /* What attempts ask. */
     atomic_llong place;        /* the epoch it was given out with; 0: none yet, or none any more */
     atomic_llong licence_ms;   /* this instance may write until then; monotonic */
     atomic_bool holds_floor;   /* no instance below this version's floor can be there */
     atomic_size_t other_count; /* as last looked */
+    atomic_bool is_skewed;
 
     pthread_mutex_t mutex; /* of the next two lines */
     pthread_cond_t changed;

@@ -8,6 +8,8 @@ void evd_roster_add(struct evd_roster *roster, const struct evd_instance *instan
                                                             .version = instance->base.version,
                                                             .level = instance->level,
                                                             .lease_ms = instance->lease_ms,
+                                                            .clock_skew_ms = instance->clock_skew_ms,
+                                                            .clock_error_ms = instance->clock_error_ms,
                                                             .seen = instance->seen,
                                                             .settled = instance->settled};
 }
@@ -66,4 +68,15 @@ bool evd_roster_is_at(const struct evd_roster *roster, int64_t level) {
     for (size_t i = 0; i < roster->count; i++)
         if (roster->others[i].level < level) return false;
     return true;
+}
+
+bool evd_roster_is_skewed(const struct evd_roster *roster, const struct evd_instance *own, int64_t max_ms) {
+    for (const struct evd_rostered *other = roster->others; other < roster->others + roster->count; other++) {
+        if (max_ms == 0 || other->is_quiet || other->clock_error_ms == 0) continue;
+        int64_t ahead_ms = own->clock_skew_ms - other->clock_skew_ms;
+        int64_t further_ms = llabs(own->clock_skew_ms) - llabs(other->clock_skew_ms);
+        bool yields = further_ms > 0 || (further_ms == 0 && ahead_ms > 0);
+        if (yields && llabs(ahead_ms) - own->clock_error_ms - other->clock_error_ms > max_ms) return true;
+    }
+    return false;
 }

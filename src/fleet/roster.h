@@ -18,7 +18,7 @@ enum {
 /* Another instance, as its record says. */
 struct evd_rostered {
     evd_uuid incarnation;
-    int64_t version, level, lease_ms, seen, settled;
+    int64_t version, level, lease_ms, seen, settled, clock_skew_ms, clock_error_ms;
     int64_t since_ms; /* when the record was first known to be in this version; monotonic */
     bool is_quiet;    /* for so long that it begins nothing any more, until it changes its record again */
 };
@@ -54,5 +54,8 @@ int64_t evd_roster_settled(const struct evd_roster *roster);
 
 /** No other is below this level. */
 bool evd_roster_is_at(const struct evd_roster *roster, int64_t level);
+
+/** Whether a live instance's clock is closer to the database's than `own`, and certainly over max_ms from it. */
+bool evd_roster_is_skewed(const struct evd_roster *roster, const struct evd_instance *own, int64_t max_ms);
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
+#include "evidenced/store/store.h"
 #include "private.h"
 
 static int64_t now_ms(const struct evd_fleet *fleet) {
@@ -43,11 +44,21 @@ static void inherit(const struct evd_fleet *fleet) {
     if (observer->inherited != NULL) observer->inherited(observer->self);
 }
 
+static void check_clock(struct evd_fleet *fleet) {
+    struct evd_instance *own = &fleet->asked.own;
+    struct evd_store_figures measured;
+    evd_store_figures(fleet->store, &measured);
+    own->clock_skew_ms = measured.clock_skew_ms;
+    own->clock_error_ms = measured.clock_error_ms;
+    atomic_store(&fleet->is_skewed, evd_roster_is_skewed(&fleet->roster, own, fleet->options.max_clock_skew_ms));
+}
+
 static void looked(struct evd_fleet *fleet) {
     const struct evd_fleet_options *options = &fleet->options;
     bool inherits = evd_roster_replace(&fleet->roster, &fleet->asked.seen, fleet->asked.own.base.id, now_ms(fleet));
     atomic_store(&fleet->other_count, fleet->roster.count);
     atomic_store(&fleet->holds_floor, fleet->roster.floor >= options->floor);
+    check_clock(fleet);
     evd_runtime_see(fleet->runtime, fleet->roster.epoch);
     if (fleet->is_joined && !fleet->roster.has_own) be_another(fleet);
     if (fleet->is_joined && atomic_load(&fleet->place) == 0) take_place(fleet);

@@ -29,6 +29,7 @@ static void start(unsigned number, const char *variable) {
     if (number > 0) share_keys(&daemons[0], daemon);
     daemon->store = daemons[0].store;
     daemon->variables[0] = variable;
+    daemon->variables[1] = "EVIDENCED_MAX_CLOCK_SKEW_MS=0"; /* ordering must hold without the limit */
     evd_daemon_process_start(daemon);
     evd_daemon_process_await_log(daemon, "instance-serving");
 }

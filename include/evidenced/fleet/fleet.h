@@ -52,6 +52,7 @@ struct evd_fleet_options {
     const struct evd_random *random;
     const char *version, *address; /* for people; copied nowhere: they must live as long as the fleet */
     int64_t level, floor;          /* of records: see records/level.h */
+    int64_t max_clock_skew_ms;     /* between instances; 0: no limit */
     bool has_thread;               /* false: tests run it by evd_fleet_step */
     struct evd_fleet_observer observer;
 };
@@ -63,7 +64,7 @@ struct evd_fleet *evd_fleet_new(const struct evd_fleet_options *options);
 const struct evd_runtime_fleet *evd_fleet_hooks(struct evd_fleet *fleet);
 
 /** Take a place, keep it and look after it from now on. Both are borrowed until the fleet is freed. */
-void evd_fleet_start(struct evd_fleet *fleet, struct evd_runtime *runtime, const struct evd_store *store);
+void evd_fleet_start(struct evd_fleet *fleet, struct evd_runtime *runtime, struct evd_store *store);
 
 /** Wait until it is not joining any more, at most so long. The state it is in then. With a thread only. */
 enum evd_fleet_state evd_fleet_await(struct evd_fleet *fleet, int64_t most_ms);
@@ -82,6 +83,9 @@ bool evd_fleet_is_idle(const struct evd_fleet *fleet);
 void evd_fleet_leave(struct evd_fleet *fleet);
 
 enum evd_fleet_state evd_fleet_state(struct evd_fleet *fleet);
+
+/** Whether this instance refuses writes because its clock exceeds max_clock_skew_ms. */
+bool evd_fleet_is_skewed(const struct evd_fleet *fleet);
 
 /** Has a beat landed lately? If none has for seconds, this instance writes nothing until one does. */
 bool evd_fleet_has_licence(const struct evd_fleet *fleet);

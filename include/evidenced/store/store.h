@@ -199,6 +199,7 @@ struct evd_store_figures {
     uint64_t commits, conflicts, unknown, recoveries, free_bytes;
     uint64_t messages, waited_us; /* to a store in other processes, and how long they were waited for in all */
     int64_t clock_skew_ms;        /* this host's clock minus the database server's, as of the last probe */
+    int64_t clock_error_ms;       /* the uncertainty of clock_skew_ms; 0: not measured */
     bool open;                    /* commits can be made */
 };
 void evd_store_figures(struct evd_store *store, struct evd_store_figures *ret_figures);

@@ -101,7 +101,35 @@ START_TEST(one_below_a_level_is_enough) {
 }
 END_TEST
 
-EVD_TEST_MAIN("fleet: the roster",
+START_TEST(the_clock_further_from_the_database_is_skewed_only_beyond_measurement_error) {
+    static const struct {
+        int64_t own_ms, own_error_ms, other_ms, other_error_ms;
+        bool is_skewed;
+    } rows[] = {
+        {1002, 1, 0, 1, false},       /* at the bound */
+        {1003, 1, 0, 1, true},        /* ahead */
+        {-1003, 1, 0, 1, true},       /* behind */
+        {0, 1, 5000, 1, false},       /* the other is wrong */
+        {5200, 1, 5000, 1, false},    /* the database is wrong */
+        {5000, 1, 2000, 3000, false}, /* a slow response to the other */
+        {5000, 3000, 2000, 1, false}, /* a slow response to this one */
+        {5000, 1, 0, 0, false},       /* the other does not measure */
+        {600, 1, -600, 1, true},      /* in a tie, the one ahead stops */
+        {-600, 1, 600, 1, false},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct evd_instance self = {.clock_skew_ms = rows[i].own_ms, .clock_error_ms = rows[i].own_error_ms};
+        struct evd_instance other = {.clock_skew_ms = rows[i].other_ms, .clock_error_ms = rows[i].other_error_ms};
+        begin();
+        evd_roster_add(&known, &other);
+        ck_assert_msg(evd_roster_is_skewed(&known, &self, 1000) == rows[i].is_skewed, "row %zu", i);
+        known.others[0].is_quiet = true;
+        ck_assert(!evd_roster_is_skewed(&known, &self, 1000));
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("fleet: the roster", the_clock_further_from_the_database_is_skewed_only_beyond_measurement_error,
               one_whose_record_stays_as_it_is_for_its_lease_is_silent_and_one_whose_record_changes_is_not,
               of_those_that_stay_the_first_inherits_from_one_that_is_gone,
               one_that_is_quiet_for_longer_than_a_licence_leaves_what_it_had_begun_and_inherits_nothing,
