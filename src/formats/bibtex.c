@@ -24,7 +24,8 @@ bool evd_bibtex_detect(struct evd_text text) {
     size_t at = 0;
     while (at < TYPE_BYTES && (is_letter(char_at(text, at)) || is_among(char_at(text, at), " \t-_")))
         at++;
-    return char_at(text, at) == '{' || (char_at(text, at) == '(' && at <= span_letters(text) + 1);
+    return char_at(text, at + span(tail(text, at), spaces)) == '{' ||
+           (char_at(text, at) == '(' && at <= span_letters(text) + 1);
 }
 
 /* Skip the given characters, white space and comments. */
@@ -197,7 +198,10 @@ static bool next_entry(struct evd_references *references, struct evd_reference_r
             is_whole = is_entry || equals(type, "@string") ? read_entry(references, parser, !is_entry)
                                                            : read_delimited(&parser->rest, &ignored);
         } else {
-            parser->rest = tail(text, 1 + find_any(tail(text, 1), begins(text, "%") ? "\r\n" : "@%"));
+            parser->rest = tail(text, 1 + find_any(tail(text, 1), begins(text, "%") ? "\r\n" : "@%\r\n"));
+            struct evd_text ignored = strip(head(text, text.size_bytes - parser->rest.size_bytes));
+            if (evd_tagged_detect(ignored) != NULL)
+                return evd_references_fail_mixed(references, first + is_among(text.bytes[0], "\r\n"));
         }
         advance(references->source, parser, text);
         if (!is_entry) continue;

@@ -2,7 +2,7 @@
 
 #include <assert.h>
 
-enum { LONGEST_PMID = 8, RESERVED_COLUMNS = 100 };
+enum { LONGEST_PMID = 8, RESERVED_COLUMNS = 100, EXPORTED_LABELS_BYTES = 128 * 1024 };
 
 static size_t max_bytes(enum evd_reference_field field) {
     return field == EVD_REFERENCE_YEAR || field >= EVD_REFERENCE_FIELDS ? EVD_LIMIT_NAME_BYTES
@@ -53,6 +53,7 @@ static void clear_slots(struct evd_slot *slots, size_t count, struct evd_arena *
 void evd_builder_begin(struct evd_record_builder *builder) {
     evd_arena_reset(builder->rows);
     clear_slots(builder->slots, EVD_REFERENCE_SLOTS, builder->arena);
+    clear_slots(&builder->exported_labels, 1, builder->arena);
     clear_slots(builder->labels, builder->options->label_count, builder->arena);
 }
 
@@ -109,18 +110,30 @@ static void store(struct evd_record_builder *builder, enum evd_reference_field f
     append(slot, column, separator == NULL ? "" : separator, value, max_bytes(field));
 }
 
-/* `title: a%0Ab`, from our RIS export. Only ASCII is ever encoded. */
-static void add_exact_note(struct evd_record_builder *builder, struct evd_column *column, struct evd_text note) {
-    struct evd_text key = until(note, ":"), value = tail(note, key.size_bytes + 1);
-    enum evd_reference_field field = evd_reference_field_named(key);
-    struct evd_buffer *decoded = &builder->slots[EVD_REFERENCE_NOTE].value;
-    decoded->size_bytes = 0;
+/* Only ASCII is ever encoded. */
+static void percent_decode(struct evd_text value, struct evd_buffer *decoded) {
     for (size_t at = 0; at < value.size_bytes; at++) {
         int high = hex_value(char_at(value, at + 1)), low = hex_value(char_at(value, at + 2));
         bool is_escape = value.bytes[at] == '%' && high >= 0 && high < 8 && low >= 0 && high + low > 0;
         evd_buffer_add_byte(decoded, (uint8_t)(is_escape ? high * 16 + low : value.bytes[at]));
         if (is_escape) at += 2;
     }
+}
+
+static void add_exported_labels(struct evd_record_builder *builder, struct evd_column *column, struct evd_text labels) {
+    builder->exported_labels.column = column;
+    if (column->read_as == NULL) column->read_as = "label";
+    append(&builder->exported_labels, column, ";", labels, EXPORTED_LABELS_BYTES);
+}
+
+/* `title: a%0Ab`, from our RIS export. */
+static void add_exact_note(struct evd_record_builder *builder, struct evd_column *column, struct evd_text note) {
+    struct evd_text key = until(note, ":"), value = tail(note, key.size_bytes + 1);
+    enum evd_reference_field field = evd_reference_field_named(key);
+    struct evd_buffer *decoded = &builder->slots[EVD_REFERENCE_NOTE].value;
+    decoded->size_bytes = 0;
+    percent_decode(value, decoded);
+    if (equals(key, "labels")) add_exported_labels(builder, column, evd_buffer_text(decoded));
     if (field < EVD_REFERENCE_FIELDS) store(builder, field, column, EVD_RANK_MAPPED, strip(evd_buffer_text(decoded)));
 }
 
@@ -137,6 +150,8 @@ static void add_note(struct evd_record_builder *builder, struct evd_column *colu
 void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value) {
     value = strip(value);
     if (value.size_bytes == 0) return;
+    if (builder->is_exact && column->label == 0 && !column->is_mapped && equals(column->name, "labels"))
+        add_exported_labels(builder, column, value);
     if (column->label != 0) append(&builder->labels[column->label - 1], column, "; ", value, EVD_LIMIT_NAME_BYTES);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_SLOTS; field++) {
         uint8_t rank = column->ranks[field];
@@ -254,6 +269,33 @@ static void check_identity(const struct evd_record_builder *builder, struct evd_
         row->refusal = describe_problem(builder, &builder->slots[cause], row->number, max_bytes(cause));
 }
 
+static struct evd_text decode_label_part(struct evd_record_builder *builder, struct evd_text text) {
+    struct evd_buffer decoded;
+    evd_buffer_init(&decoded, builder->rows, text.size_bytes);
+    percent_decode(strip(text), &decoded);
+    if (decoded.size_bytes > EVD_LIMIT_NAME_BYTES)
+        set_problem(&builder->exported_labels, builder->exported_labels.column, EVD_ERROR_FIELD_TOO_LONG);
+    return evd_text_cut(evd_buffer_text(&decoded), EVD_LIMIT_NAME_BYTES);
+}
+
+/* A label that the user asked for by name takes precedence. */
+static void restore_labels(struct evd_record_builder *builder, struct evd_reference_row *row) {
+    struct evd_slot *slot = &builder->exported_labels;
+    struct evd_text rest = evd_buffer_text(&slot->value);
+    for (size_t used = row->label_count; rest.size_bytes > 0 && used < EVD_LIMIT_STUDY_LABELS; used++) {
+        struct evd_text pair = until(rest, ";"), name = until(pair, "=");
+        struct evd_study_label label = {.name = decode_label_part(builder, name),
+                                        .value = decode_label_part(builder, tail(pair, name.size_bytes + 1))};
+        bool is_new = label.name.size_bytes > 0 && label.value.size_bytes > 0;
+        for (size_t i = 0; i < row->label_count; i++)
+            is_new &= !evd_text_equal(row->labels[i].name, label.name);
+        if (is_new) row->labels[row->label_count++] = label;
+        rest = tail(rest, pair.size_bytes + 1);
+    }
+    if (rest.size_bytes > 0) set_problem(slot, slot->column, EVD_ERROR_FIELD_TOO_LONG);
+    add_warning(builder, row, slot, EVD_LIMIT_NAME_BYTES);
+}
+
 struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, int64_t first, int64_t last) {
     struct evd_reference_row row = {.result = EVD_REFERENCE_READ, .number = first, .last_number = last};
     derive_fields(builder);
@@ -270,7 +312,7 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
         else
             memcpy((char *)&row.study + declared->offset, &value, sizeof value);
     }
-    row.labels = EVD_NEW_ARRAY(builder->rows, struct evd_study_label, builder->options->label_count);
+    row.labels = EVD_NEW_ARRAY(builder->rows, struct evd_study_label, EVD_LIMIT_STUDY_LABELS);
     for (size_t i = 0; i < builder->options->label_count; i++) {
         struct evd_text value = evd_buffer_text(&builder->labels[i].value);
         add_warning(builder, &row, &builder->labels[i], EVD_LIMIT_NAME_BYTES);
@@ -278,6 +320,7 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
             row.labels[row.label_count++] =
                 (struct evd_study_label){.name = builder->options->labels[i], .value = value};
     }
+    restore_labels(builder, &row);
     check_identity(builder, &row);
     return row;
 }

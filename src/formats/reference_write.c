@@ -3,14 +3,41 @@
 #include "formats/fields.h"
 #include "formats/scan.h"
 
-_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_FIELDS + 1, "every field is exported");
+_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_FIELDS + 2, "every field is exported");
+
+enum { LABELS_COLUMN = EVD_REFERENCE_COLUMNS - 1 };
+
+static void percent_encode(struct evd_text value, const char *reserved, struct evd_buffer *out) {
+    for (size_t i = 0; i < value.size_bytes; i++) {
+        uint8_t byte = (uint8_t)value.bytes[i];
+        if (byte < ' ' || is_among(value.bytes[i], reserved))
+            evd_buffer_print(out, "%%%02X", byte);
+        else
+            evd_buffer_add_byte(out, byte);
+    }
+}
+
+/* `name=value; name=value`. One cell, because a streamed header cannot know every study's label names. */
+static struct evd_text labels_cell(const struct evd_study *study, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < study->labels.count; i++) {
+        if (i > 0) evd_buffer_add_text(&out, EVD_TEXT("; "));
+        percent_encode(study->labels.items[i].name, "%;=", &out);
+        evd_buffer_add_byte(&out, '=');
+        percent_encode(study->labels.items[i].value, "%;", &out);
+    }
+    return evd_buffer_text(&out);
+}
 
 const char *evd_reference_column_name(size_t column) {
+    if (column == LABELS_COLUMN) return "labels";
     return column == 0 ? "studyId" : evd_type_study_row.fields[column - 1].key;
 }
 
 struct evd_text evd_reference_cell(const struct evd_study *study, size_t column, struct evd_arena *arena) {
     struct evd_text text = EVD_TEXT("");
+    if (column == LABELS_COLUMN) return labels_cell(study, arena);
     if (column == 0) {
         char id[EVD_UUID_TEXT_BYTES + 1];
         evd_uuid_format(study->base.id, id);
@@ -59,13 +86,7 @@ static bool write_field(const char *tag, enum evd_reference_field field, struct 
 
 static void write_exact_note(const char *key, struct evd_text value, struct evd_buffer *out) {
     evd_buffer_print(out, "N1  - " EVD_EXACT_NOTE "%s: ", key);
-    for (size_t i = 0; i < value.size_bytes; i++) {
-        uint8_t byte = (uint8_t)value.bytes[i];
-        if (byte < ' ' || byte == '%')
-            evd_buffer_print(out, "%%%02X", byte);
-        else
-            evd_buffer_add_byte(out, byte);
-    }
+    percent_encode(value, "%", out);
     evd_buffer_add_text(out, EVD_TEXT("\r\n"));
 }
 
@@ -81,5 +102,6 @@ void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *o
         if (value.size_bytes > 0 && (tags[field] == NULL || !write_field(tags[field], field, value, out)))
             write_exact_note(evd_reference_column_name(field + 1), value, out);
     }
+    if (study->labels.count > 0) write_exact_note("labels", labels_cell(study, out->arena), out);
     evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
 }

@@ -18,6 +18,12 @@ static bool is_table_header(const struct evd_references *references, struct evd_
     return known == 2;
 }
 
+bool evd_references_fail_mixed(struct evd_references *references, int64_t line) {
+    return evd_source_failf(references->source, EVD_ERROR_UNREADABLE_FILE,
+                            "Line %lld: Records in another format start here. Import each export as a file of its own.",
+                            (long long)line);
+}
+
 /* The first characteristic line decides, so that a provider's preamble and records quoted in a cell do not. */
 static void open_parser(struct evd_references *references) {
     struct evd_source *source = references->source;
@@ -30,19 +36,22 @@ static void open_parser(struct evd_references *references) {
     if (brackets > 0 && char_at(text, brackets) == '"')
         evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
                          "The file is JSON. Export the records as RIS, BibTeX or CSV.");
-    bool in_quotes = false, has_header = false;
+    bool in_quotes = false, has_header = false, has_query = false;
     for (size_t i = 0; i < DETECTION_LINES && text.size_bytes > 0; i++) {
+        bool is_bibtex = evd_bibtex_detect(text);
         struct evd_text line = strip(take_line(&text));
         const struct evd_dialect *dialect = evd_tagged_detect(line);
         if (dialect != NULL && !in_quotes) {
             evd_tagged_open(references, dialect);
             return;
         }
-        if (evd_bibtex_detect(line) && !in_quotes) {
+        if ((is_bibtex || evd_bibtex_detect(line)) && !in_quotes) {
             evd_bibtex_open(references);
             return;
         }
-        if (is_table_header(references, line)) break;
+        /* Ovid's numbered search history lists field names: `1  stroke.mp. [mp=title, abstract, original title]`. */
+        has_query |= begins(line, "Search Strategy");
+        if (!has_query && is_table_header(references, line)) break;
         has_header |= evd_reference_column_is_known(&references->options, until(line, ",;\t"));
         in_quotes ^= has_header && count_char(line, '"') % 2 == 1;
     }

@@ -28,6 +28,12 @@ bool evd_bibtex_detect(struct evd_text text);
 /** Is it the name of a column that is read? `context` is the evd_reference_options. */
 bool evd_reference_column_is_known(const void *context, struct evd_text name);
 
+/** Refuse a file that changes format at this line. Returns false. */
+bool evd_references_fail_mixed(struct evd_references *references, int64_t line);
+
+/** Add the journal, year, volume, issue and pages in Ovid's SO line. */
+void evd_ovid_add_source(struct evd_record_builder *builder, struct evd_text source);
+
 /* Errors go to the source. */
 void evd_tagged_open(struct evd_references *references, const struct evd_dialect *dialect);
 void evd_bibtex_open(struct evd_references *references);

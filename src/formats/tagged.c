@@ -96,6 +96,8 @@ const struct evd_dialect *evd_tagged_detect(struct evd_text text) {
 static void flush_value(struct evd_references *references, struct tagged_parser *parser) {
     if (parser->tag[0] != '\0')
         evd_builder_add_named(&references->builder, evd_text_from(parser->tag), evd_buffer_text(&parser->value));
+    if (strcmp(parser->tag, "SO") == 0 && strcmp(parser->dialect->format, "ovid") == 0)
+        evd_ovid_add_source(&references->builder, evd_buffer_text(&parser->value));
     parser->value.size_bytes = 0;
 }
 
@@ -126,12 +128,15 @@ static const char title_tags[] = "TI|T1|%T";
 
 struct extent {
     int64_t first, last;              /* lines; 0: no tag yet */
-    bool has_start, has_end, has_gap; /* has_gap: a blank line after the title */
+    bool has_start, has_end, has_gap; /* has_gap: a blank line or another field after the title */
 };
 
 static void add_line(struct evd_references *references, struct extent *extent, struct tagged_line line) {
     struct tagged_parser *parser = references->parser;
     if (line.tag.size_bytes > 0) {
+        /* Without punctuation, a wrapped line such as "T1 weighted" looks like a tag. */
+        extent->has_gap |= parser->dialect->syntax != SPACE && is_listed(evd_text_from(parser->tag), title_tags) &&
+                           !equals(line.tag, parser->tag);
         extent->has_end = equals(line.tag, parser->dialect->end);
         set_tag(references, parser, extent->has_end ? EVD_TEXT("") : line.tag);
         if (extent->first == 0) extent->first = parser->line;
@@ -169,10 +174,7 @@ static bool read_lines(struct evd_references *references, struct extent *extent)
             parser->is_tight = line.is_tight;
         } else if ((extent->first == 0 || (parser->dialect->end[0] == '\0' && extent->last < parser->line)) &&
                    starts_other_format(parser, raw)) {
-            return evd_source_failf(
-                references->source, EVD_ERROR_UNREADABLE_FILE,
-                "Line %lld: Records in another format start here. Import each export as a file of its own.",
-                (long long)place.row);
+            return evd_references_fail_mixed(references, place.row);
         }
         /* A record that lacks its start tag must not vanish into the one above. */
         if (extent->has_gap && parser->dialect->end[0] == '\0' && is_listed(line.tag, title_tags)) return true;

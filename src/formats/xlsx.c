@@ -15,6 +15,7 @@ enum {
     MAX_STRINGS = 8 * 1024 * 1024,
     MAX_RATIO = 100, /* real workbooks inflate 5 to 30 times */
     ALWAYS_INFLATED_BYTES = 16 * 1024 * 1024,
+    MAX_DIRECTORY_BYTES = 1024 * 1024,
     NUMBER_BYTES = 64,
     DATE_FORMAT = 255 /* any other number format is the width that zeros pad it to */
 };
@@ -51,8 +52,33 @@ static void close_zip(void *context) {
     if (book->zip != NULL) zip_discard(book->zip);
 }
 
+static uint64_t little_endian(struct evd_text text, size_t at, size_t size_bytes) {
+    uint64_t number = 0;
+    for (size_t i = size_bytes; i > 0; i--)
+        number = number << 8 | (uint8_t)char_at(text, at + i - 1);
+    return number;
+}
+
+/* libzip loads, without a limit, the directory of every end record near the end of the file. This is their total size.
+ */
+static size_t directory_bytes(struct evd_text content) {
+    enum { SEARCHED_BYTES = 66000, SIZE_AT = 12, ZIP64_OFFSET_AT = 8, ZIP64_SIZE_AT = 40 };
+    size_t total = 0;
+    for (size_t left = limit_or(SEARCHED_BYTES, content.size_bytes); left > 0; left--) {
+        struct evd_text record = tail(content, content.size_bytes - left);
+        uint64_t size = 0;
+        if (begins(record, "PK\x05\x06")) size = little_endian(record, SIZE_AT, 4);
+        if (begins(record, "PK\x06\x07"))
+            size = little_endian(tail(content, little_endian(record, ZIP64_OFFSET_AT, 8)), ZIP64_SIZE_AT, 8);
+        if (size <= content.size_bytes) total += size;
+    }
+    return total;
+}
+
 static bool open_zip(struct evd_workbook *book) {
     struct evd_text content = book->source->content;
+    if (directory_bytes(content) > MAX_DIRECTORY_BYTES)
+        return fail_size(book, "bytes in its zip directory", MAX_DIRECTORY_BYTES);
     evd_arena_defer(book->source->arena, close_zip, book);
     zip_source_t *input = zip_source_buffer_create(content.bytes, content.size_bytes, 0, NULL);
     if (input == NULL) evd_arena_exhausted(book->source->arena);

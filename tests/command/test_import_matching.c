@@ -293,6 +293,40 @@ START_TEST(random_imports_stay_consistent_and_undo_completely) {
 }
 END_TEST
 
+START_TEST(letters_that_share_doi_and_title_stay_apart) {
+    begin();
+    const char *by_pmid = "title,doi,pmid\nSalt,10.1/a,1\nSalt,10.1/a,2\nSalt,10.1/a,2\n";
+    (void)import(by_pmid, "2 1 0");
+    (void)import(by_pmid, "0 3 0");
+    (void)import("title,doi,authors,pages\nTea,10.1/b,Moe A,11\nTea,10.1/b,Wu Y,12-3\n", "2 0 0");
+    (void)import("title,doi,authors,pages\nTea,10.1/b,Ann Moe,e7\nTea,10.1/b,Tea Group,S12\n", "0 2 0");
+    (void)import("title,doi,authors,pages\nTea,10.1/b,Roe R,14\n", "1 0 0");
+    end();
+}
+END_TEST
+
+START_TEST(a_long_check_reports_its_progress) {
+    struct evd_buffer csv;
+    begin();
+    evd_buffer_init(&csv, &arena, 0);
+    evd_buffer_print(&csv, "title\n");
+    for (int i = 0; i < 8500; i++) /* 17 batches, with the empty rows */
+        evd_buffer_print(&csv, "\nA\n");
+    evd_buffer_add_byte(&csv, 0);
+    evd_uuid id = imports_begin(&imports, next_id++,
+                                &(struct import_file){.content = (const char *)csv.bytes, .options.dry_run = true});
+    json_int_t checked = 0;
+    while (checked == 0 && imports_step(&imports)) {
+        struct reply seen = imports_look(&imports, id);
+        checked = json_integer_value(json_object_get(json_object_get(seen.body, "progress"), "checked"));
+        reply_done(&seen);
+    }
+    ck_assert_int_eq(checked, 8000);
+    imports_run(&imports);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_match_only_by_title,
               a_match_fills_empty_fields_and_undo_empties_those_not_corrected,
               undo_hands_a_field_to_another_import_that_gave_it,
@@ -301,4 +335,5 @@ EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_matc
               a_locked_study_is_neither_filled_nor_emptied_nor_removed, a_match_that_races_the_undo_keeps_the_study,
               an_older_study_gets_a_citation_and_matches_its_record_again,
               a_match_recorded_before_citations_existed_keeps_the_study_until_it_is_undone,
-              an_identifier_at_its_limit_refuses_further_holders, random_imports_stay_consistent_and_undo_completely)
+              an_identifier_at_its_limit_refuses_further_holders, random_imports_stay_consistent_and_undo_completely,
+              letters_that_share_doi_and_title_stay_apart, a_long_check_reports_its_progress)

@@ -3,6 +3,7 @@
 #include "../support/imports.h"
 #include "../support/scripted_store.h"
 
+#include "evidenced/commands/plans.h"
 #include "evidenced/records/keys.h"
 
 enum { ROWS = 2 * EVD_LIMIT_IMPORT_BATCH + 1, HOUR_MS = 3600 * 1000 };
@@ -65,20 +66,32 @@ START_TEST(an_interrupted_upload_is_invisible_and_resumes_with_the_same_file) {
 }
 END_TEST
 
-START_TEST(the_next_upload_deletes_an_abandoned_one) {
+static void expire_uploads(void) {
+    for (int chunk = 0; chunk < 3; chunk++) {
+        struct asked *job = asked_new(&house, evd_job_expire_uploads.command,
+                                      (struct evd_ids){.project = house.project}, house.admin, command_id(0), NULL);
+        asked_go(job);
+        asked_await(job);
+        asked_drop(job);
+    }
+}
+
+START_TEST(a_job_deletes_an_upload_after_an_idle_hour) {
     struct evd_arena arena;
     evd_arena_init(&arena, 16 * EVD_MIB);
     begin_with_failure(EVD_STORE_UNAVAILABLE, EVD_STORE_IS_UNAVAILABLE);
     evd_uuid chunk = evd_import_batch_id(evd_operation_id(house.project, house.admin, command_id(1)), 0);
+    expire_uploads();
     ck_assert_ptr_nonnull(BEHIND_READ(&house, import_batch, chunk, &arena));
     evd_test_clock_advance(&house.clock, HOUR_MS);
-    upload(2, csv, EVD_OK);
+    expire_uploads();
     ck_assert_ptr_null(BEHIND_READ(&house, import_batch, chunk, &arena));
-    end_with_all_rows(2);
+    upload(1, csv, EVD_OK);
+    end_with_all_rows(1);
     evd_arena_done(&arena);
 }
 END_TEST
 
 EVD_TEST_MAIN("commands: import staging", a_part_that_conflicts_is_retried_within_its_own_deadline,
               an_interrupted_upload_is_invisible_and_resumes_with_the_same_file,
-              the_next_upload_deletes_an_abandoned_one)
+              a_job_deletes_an_upload_after_an_idle_hour)

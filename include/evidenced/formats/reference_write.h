@@ -7,7 +7,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/dictionary.h"
 
-enum { EVD_REFERENCE_COLUMNS = 16 }; /* studyId, then the fields of study_row */
+enum { EVD_REFERENCE_COLUMNS = 17 }; /* studyId, the fields of study_row, labels */
 
 const char *evd_reference_column_name(size_t column);
 

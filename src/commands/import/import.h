@@ -33,6 +33,7 @@ struct evd_import_memory {
     struct evd_matcher matcher;
     struct evd_match **findings; /* by batch and row */
     uint64_t judged;             /* batches, from the first on */
+    uint64_t recorded;           /* `judged` when progress was last stored */
     size_t refused;
     bool is_partial; /* memory ran out in the middle of a batch: start again */
 };

@@ -66,7 +66,7 @@ static void create_derive(struct evd_call *call) {
     struct evd_import_file *file = &upload->file;
     if (!file->is_valid) {
         evd_call_continue(call);
-    } else if (!evd_staging_clean(call, call->state)) {
+    } else {
         evd_staging_write(call, call->state, &evd_type_import_batch, &file->batch.base, file->batch.number,
                           !file->has_row);
         upload->stored_by_part = call->parts.committed + 1;

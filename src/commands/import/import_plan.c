@@ -5,6 +5,9 @@
 #include "evidenced/commands/plans.h"
 
 #include <assert.h>
+#include <malloc.h>
+
+enum { PROGRESS_BATCHES = 16 };
 
 /* What it was stopped by, as its record says. Somebody who is no member any more reads as well as somebody whose roles
  * do not allow it. */
@@ -75,6 +78,25 @@ const struct evd_command evd_command_stop_undo = {
     .derive = stop_undo_derive,
 };
 
+static void progress_derive(struct evd_call *call) {
+    const struct stop *state = call->state;
+    struct evd_operation *operation = EVD_CHANGE(call, operation, state->reads.operation);
+    operation->visited = operation->row_count * (int64_t)evd_step_of(call)->batch / operation->batch_count;
+    evd_step_write(call, &state->reads, operation);
+}
+
+/* Checking writes nothing, so its progress is stored by a step of its own. */
+static const struct evd_command record_progress = {
+    .name = "RecordImportProgress",
+    .commit = EVD_COMMIT_TXN,
+    .scope = EVD_WRITES_OPERATION,
+    .of_service = true,
+    .answer = &evd_type_step_receipt,
+    .read = stop_read,
+    .refuse = stop_refuse,
+    .derive = progress_derive,
+};
+
 static struct evd_import_memory *memory_of(struct evd_driven *driven) {
     struct evd_import_memory *memory = driven->memory;
     if (memory != NULL && !memory->is_partial) return memory;
@@ -111,7 +133,13 @@ static void report(struct evd_driven *driven, struct evd_step *step) {
 }
 
 static void judge(struct evd_driven *driven, struct evd_step *step) {
-    const struct evd_import_memory *memory = memory_of(driven);
+    struct evd_import_memory *memory = memory_of(driven);
+    if (memory->judged >= memory->recorded + PROGRESS_BATCHES) {
+        int64_t judged = (int64_t)(memory->recorded = memory->judged);
+        /* A new driver checks from the start again, so the step's id includes the generation. */
+        set(step, &record_progress, "checked", driven->stand.generation * driven->stand.batch_count + judged, judged);
+        return;
+    }
     bool is_judged = memory->judged == (uint64_t)driven->stand.batch_count;
     if (is_judged && memory->refused == 0 && !driven->stand.dry_run)
         apply(driven, step);
@@ -141,6 +169,8 @@ static void forget(struct evd_driven *driven) {
     if (driven->memory == NULL) return;
     driven->memory = NULL;
     evd_arena_reset(&driven->arena);
+    /* The blocks were spread over the workers' heaps, which would keep them while the store's buffers grow. */
+    if (driven->stand.batch_count > PROGRESS_BATCHES) (void)malloc_trim(0);
 }
 
 static void import_next(struct evd_driven *driven, struct evd_step *step) {

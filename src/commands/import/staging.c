@@ -1,5 +1,6 @@
 #include "commands/import/staging.h"
 
+#include "evidenced/commands/plans.h"
 #include "evidenced/records/keys.h"
 
 static struct evd_text digest_of(const struct evd_call *call) {
@@ -7,18 +8,7 @@ static struct evd_text digest_of(const struct evd_call *call) {
 }
 
 void evd_staging_read(struct evd_call *call, struct evd_staging *staging) {
-    const struct evd_staged_upload *const *oldest;
-    size_t count;
     EVD_WANT(call, STAGED_UPLOAD, call->made, &staging->own);
-    evd_reader_fetch(call);
-    if (call->parts.committed == 0) return;
-    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_staged_uploads, .limit = 1}, &oldest, &count);
-    if (count == 0 || call->now_ms - oldest[0]->updated_at < EVD_STAGING_ABANDONED_MS) return;
-    if (oldest[0] == staging->own) return;
-    staging->abandoned = oldest[0];
-    evd_reader_want(call, (evd_collection)oldest[0]->collection,
-                    evd_import_batch_id(oldest[0]->base.id, (uint64_t)oldest[0]->chunk_count - 1),
-                    &staging->abandoned_chunk);
     evd_reader_fetch(call);
 }
 
@@ -27,19 +17,6 @@ struct evd_outcome evd_staging_refuse(const struct evd_call *call, const struct 
     if (own != NULL && (!evd_text_equal(own->digest, digest_of(call)) || own->size_bytes != staging->size_bytes))
         return evd_outcome_of(EVD_COMMAND_DIGEST_MISMATCH);
     return evd_outcome_of(number > (own == NULL ? 0 : own->chunk_count) ? EVD_RETRYABLE_CONFLICT : EVD_OK);
-}
-
-bool evd_staging_clean(struct evd_call *call, const struct evd_staging *staging) {
-    if (staging->abandoned == NULL) return false;
-    struct evd_staged_upload upload = *staging->abandoned;
-    if (staging->abandoned_chunk != NULL)
-        evd_writes_delete(call, evd_type_of_collection((evd_collection)upload.collection), staging->abandoned_chunk);
-    if (--upload.chunk_count == 0)
-        EVD_DELETE_RECORD(call, staged_upload, &upload);
-    else
-        EVD_REPLACE_RECORD(call, staged_upload, &upload);
-    evd_call_continue(call);
-    return true;
 }
 
 void evd_staging_write(struct evd_call *call, const struct evd_staging *staging, const struct evd_type *type,
@@ -61,3 +38,44 @@ void evd_staging_write(struct evd_call *call, const struct evd_staging *staging,
         EVD_REPLACE_RECORD(call, staged_upload, &upload);
     }
 }
+
+struct expiry {
+    const struct evd_staged_upload *upload;
+    const struct evd_record *last_chunk;
+};
+
+static void expire_read(struct evd_call *call) {
+    struct expiry *state = EVD_CALL_STATE(call, expiry);
+    const struct evd_staged_upload *const *oldest;
+    size_t count;
+    evd_reader_fetch(call);
+    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_staged_uploads, .limit = 1}, &oldest, &count);
+    if (count == 0 || call->now_ms - oldest[0]->updated_at < EVD_STAGING_ABANDONED_MS) return;
+    state->upload = oldest[0];
+    evd_reader_want(call, (evd_collection)oldest[0]->collection,
+                    evd_import_batch_id(oldest[0]->base.id, (uint64_t)oldest[0]->chunk_count - 1), &state->last_chunk);
+    evd_reader_fetch(call);
+}
+
+/* The last chunk goes first, so that the rest can still be resumed. */
+static void expire_derive(struct evd_call *call) {
+    const struct expiry *state = call->state;
+    if (state->upload == NULL) return;
+    struct evd_staged_upload upload = *state->upload;
+    if (state->last_chunk != NULL)
+        evd_writes_delete(call, evd_type_of_collection((evd_collection)upload.collection), state->last_chunk);
+    if (--upload.chunk_count == 0)
+        EVD_DELETE_RECORD(call, staged_upload, &upload);
+    else
+        EVD_REPLACE_RECORD(call, staged_upload, &upload);
+    evd_job_run_of(call)->again = true;
+}
+
+static const struct evd_command expire_command = {
+    EVD_JOB_COMMAND("ExpireUploads"),
+    .read = expire_read,
+    .derive = expire_derive,
+};
+
+const struct evd_job evd_job_expire_uploads = {
+    .command = &expire_command, .period_ms = EVD_STAGING_ABANDONED_MS, .per_project = true};

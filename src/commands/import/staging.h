@@ -3,7 +3,7 @@
  * parts (see evd_call_continue). The last chunk is committed with the operation, so a partial upload is never visible.
  *
  * A stagedUpload record tracks an unfinished upload. A retry with the same idempotency key resumes it. An hour after
- * its last chunk it counts as abandoned, and the project's next large upload deletes it.
+ * its last chunk it counts as abandoned, and an hourly job deletes it.
  */
 #ifndef EVIDENCED_SRC_COMMANDS_IMPORT_STAGING_H
 #define EVIDENCED_SRC_COMMANDS_IMPORT_STAGING_H
@@ -13,8 +13,7 @@
 enum { EVD_STAGING_ABANDONED_MS = 60 * 60 * 1000 };
 
 struct evd_staging {
-    const struct evd_staged_upload *own, *abandoned;
-    const struct evd_record *abandoned_chunk;
+    const struct evd_staged_upload *own;
     int64_t
         size_bytes; /* of all chunks, set by the command: a release that reads the file differently cannot resume it */
 };
@@ -27,9 +26,6 @@ void evd_staging_read(struct evd_call *call, struct evd_staging *staging);
  * earlier chunks were deleted as abandoned.
  */
 struct evd_outcome evd_staging_refuse(const struct evd_call *call, const struct evd_staging *staging, int64_t number);
-
-/** In derive: delete one chunk of an abandoned upload. True when it did; the part must then write nothing else. */
-bool evd_staging_clean(struct evd_call *call, const struct evd_staging *staging);
 
 /**
  * In derive: insert a chunk under the key evd_import_batch_id(call->made, number), and continue the call unless it is

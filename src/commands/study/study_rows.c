@@ -20,6 +20,8 @@ void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct ev
     row->keys =
         (struct evd_match_record){.id = citation->base.id,
                                   .title_key = evd_title_key(record->title, evd_call_arena(call)),
+                                  .author_key = evd_author_key(record->authors, evd_call_arena(call)),
+                                  .first_page = evd_first_page(record->pages),
                                   .fields = evd_study_row_fields(record),
                                   .fingerprint = evd_study_row_fingerprint(record, call->ids.project, EVD_FIELDS_ALL)};
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)

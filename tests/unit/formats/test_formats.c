@@ -158,6 +158,32 @@ START_TEST(converted_text_is_read_across_windows) {
 }
 END_TEST
 
+START_TEST(ovid_text_is_read_below_its_search_history_with_the_source_split) {
+    static const char *const sources[] = {
+        "J. Gait. 45(3):1923-1929, 2014 Mar.", "J. Gait. 45(3) (pp 1923-1929), 2014. Date of Publication: March 2014.",
+        "J. Gait. Vol.45(3), Mar 2014, pp. 1923-1929.", "J. Gait March/April 2014;45(3):1923-1929"};
+    for (size_t i = 0; i < sizeof sources / sizeof *sources; i++) {
+        char file[400];
+        (void)snprintf(file, sizeof file,
+                       "Search Strategy:\n1  hip.mp. [mp=title, abstract, original title, keyword] (9)\n\n"
+                       "<1. >\nVN  - Ovid Technologies\nTI  - A\nSO  - %s\nDI  - 10.1/x\n",
+                       sources[i]);
+        expect_sample("ovid", file,
+                      "5-8 title=A year=2014 journal=J. Gait doi=10.1/x volume=45 issue=3 pages=1923-1929\n");
+    }
+}
+END_TEST
+
+START_TEST(no_record_is_skipped_silently) {
+    expect_sample("bibtex", "@article\n{a, title={A}}\n@book\n  {b, title={B}}\n", "1-2 title=A\n3-4 title=B\n");
+    expect_sample("bibtex", "@book{a, title={A}}\nTY  - JOUR\nTI  - B\nER  - \n",
+                  "1 title=A\nrefused unreadableFile 0 0 \n");
+    expect_sample("pubmed", "PMID- 1\nTI  - A\nSO  - Gait.PMID- 2\nTI  - B\n",
+                  "1-3 title=A pmid=1\n4 refused outsideRecord 0 \n");
+}
+END_TEST
+
 EVD_TEST_MAIN("formats", each_format_is_detected_from_its_content, tables_are_read_as_people_save_them,
               vendors_ris_is_read_whole, ambiguous_and_damaged_files_are_refused,
-              the_user_maps_columns_and_the_summary_reports_them, converted_text_is_read_across_windows)
+              the_user_maps_columns_and_the_summary_reports_them, converted_text_is_read_across_windows,
+              ovid_text_is_read_below_its_search_history_with_the_source_split, no_record_is_skipped_silently)

@@ -100,6 +100,20 @@ START_TEST(a_zip_bomb_is_refused_even_if_it_lies_about_its_size) {
 }
 END_TEST
 
+START_TEST(a_huge_zip_directory_is_refused_before_it_is_loaded) {
+    static char file[3 * EVD_MIB];
+    static const char start[] = {'P', 'K', 3, 4};
+    static const char ends[][22] = {{'P', 'K', 5, 6, [14] = 0x20}, {'P', 'K', 6, 7, [8] = 100}};
+    memcpy(file, start, sizeof start);
+    file[142] = 0x20; /* 2 MiB, in the zip64 record at 100 */
+    for (size_t i = 0; i < 2; i++) {
+        memcpy(file + sizeof file - sizeof *ends, ends[i], sizeof *ends);
+        expect_reading((struct evd_text){file, sizeof file}, &(struct evd_reference_options){0},
+                       "refused tooManyBytes 0 0 \n");
+    }
+}
+END_TEST
+
 EVD_TEST_MAIN("formats: XLSX", cells_are_read_as_the_spreadsheet_shows_them,
               one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
-              a_zip_bomb_is_refused_even_if_it_lies_about_its_size)
+              a_zip_bomb_is_refused_even_if_it_lies_about_its_size, a_huge_zip_directory_is_refused_before_it_is_loaded)
