@@ -18,10 +18,13 @@ static const char *id_of(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     return evd_uuid_parse(evd_text_from(text), &id) ? evd_ctl_canonical_id(ctl, text) : NULL;
 }
 
-static void show_progress(struct evd_ctl_progress *progress, const struct evd_ctl_answer *answer) {
+static void show_progress(struct evd_ctl_progress *progress, const char *doing, const struct evd_ctl_answer *answer) {
     const json_t *told = json_object_get(answer->json, "progress");
     json_int_t done = json_integer_value(json_object_get(told, "done"));
     json_int_t total = json_integer_value(json_object_get(told, "total"));
+    json_int_t checked = json_integer_value(json_object_get(told, "checked"));
+    progress->doing = checked > 0 ? "Checking" : doing;
+    if (checked > 0) done = checked;
     if (done >= 0 && total >= 0) evd_ctl_progress_rows(progress, (uint64_t)done, (uint64_t)total);
 }
 
@@ -51,7 +54,7 @@ enum evd_ctl_exit evd_ctl_operation_run(struct evd_ctl *ctl, const struct evd_ct
     const char *id = id_of(ctl, &answer);
     while (status == EVD_CTL_DONE && id != NULL && has_status(&answer, "running")) {
         if (strcmp(evd_ctl_member(answer.json, "phase"), "quarantined") == 0) break; /* it waits for a person */
-        show_progress(&working, &answer);
+        show_progress(&working, doing, &answer);
         status = look_again(ctl, id, &answer);
     }
     evd_ctl_progress_clear(&working);

@@ -2,9 +2,12 @@
 
 #include "evidenced/domain/title.h"
 
+enum { AUTHOR_KEY_BYTES = 30 };
+
 struct candidate {
     evd_uuid id;
-    struct evd_text title_key, former_title_key;
+    struct evd_text title_key, former_title_key, author_key;
+    int32_t first_page;
     unsigned fields;
     bool is_stored;
 };
@@ -44,41 +47,13 @@ void evd_matcher_load(struct evd_matcher *matcher, evd_uuid key, const struct ev
             study->fields = (unsigned)holders[i].fields;
             if (holders[i].former_title_key.size_bytes > 0)
                 study->former_title_key = evd_text_copy(matcher->holders.arena, holders[i].former_title_key);
+            study->author_key = evd_text_copy(matcher->holders.arena, holders[i].author_key);
+            study->first_page = (int32_t)holders[i].first_page;
             study->is_stored = true;
             evd_uuid_map_put(&matcher->stored, study->id, study);
         }
         add_holder(matcher, key, study);
     }
-}
-
-/* What a record's identifiers lead to. Each mask is a set of identifiers. */
-struct search {
-    struct candidate *best;
-    enum evd_title_match agreement;
-    unsigned held, full, ambiguous, leading; /* has holders; at the limit; cannot choose; leads to a study */
-};
-
-static void search_identifier(struct search *search, const struct holder *first, struct evd_text title_key,
-                              unsigned field) {
-    size_t count = 0;
-    for (const struct holder *holder = first; holder != NULL; holder = holder->next) {
-        enum evd_title_match agreement = evd_title_compare(title_key, holder->study->title_key);
-        if (agreement < EVD_TITLE_SIMILAR &&
-            evd_title_compare(title_key, holder->study->former_title_key) >= EVD_TITLE_SIMILAR)
-            agreement = EVD_TITLE_SIMILAR;
-        count++;
-        if (agreement == EVD_TITLE_DIFFERENT) continue;
-        if (agreement == EVD_TITLE_MISSING && first->next != NULL) {
-            search->ambiguous |= field;
-            continue;
-        }
-        search->leading |= field;
-        if (agreement < search->agreement) continue;
-        search->best = holder->study;
-        search->agreement = agreement;
-    }
-    if (count > 0) search->held |= field;
-    if (count >= EVD_LIMIT_IDENTITY_HOLDERS) search->full |= field;
 }
 
 /* The record's identifiers that the study holds. */
@@ -90,6 +65,76 @@ static unsigned common_identifiers(const struct evd_matcher *matcher, const stru
              holder = holder->next)
             if (holder->study == study) fields |= 1U << i;
     return fields;
+}
+
+struct evd_text evd_author_key(struct evd_text authors, struct evd_arena *arena) {
+    if (authors.size_bytes == 0) return (struct evd_text){0};
+    return evd_title_key(evd_text_cut(authors, AUTHOR_KEY_BYTES), arena);
+}
+
+int32_t evd_first_page(struct evd_text pages) {
+    int32_t page = 0;
+    for (size_t i = 0; i < pages.size_bytes && page < INT32_MAX / 10; i++) {
+        if (pages.bytes[i] >= '0' && pages.bytes[i] <= '9')
+            page = page * 10 + (pages.bytes[i] - '0');
+        else if (page > 0)
+            break;
+    }
+    return page;
+}
+
+/* Is the first name in `key`, initials aside, absent from `other`? Databases order and abbreviate names differently. */
+static bool lacks_author(struct evd_text other, struct evd_text key) {
+    for (size_t start = 0, end = 0; end <= key.size_bytes && other.size_bytes > 0; end++) {
+        if (end < key.size_bytes && key.bytes[end] != ' ' && key.bytes[end] != ':') continue;
+        if (end - start > 1) return memmem(other.bytes, other.size_bytes, key.bytes + start, end - start) == NULL;
+        start = end + 1;
+    }
+    return false;
+}
+
+/* Are they different works, although they share the identifier `field` and their titles agree? */
+static bool is_other_work(const struct evd_matcher *matcher, const struct evd_match_record *record,
+                          const struct candidate *study, unsigned field) {
+    if (field == EVD_FIELDS_DOI && matcher->merges && record->fields & study->fields & EVD_FIELDS_PMID)
+        return !(common_identifiers(matcher, record, study) & EVD_FIELDS_PMID);
+    return field & (EVD_FIELDS_DOI | EVD_FIELDS_CUSTOM_ID) && record->first_page != 0 && study->first_page != 0 &&
+           record->first_page != study->first_page && lacks_author(study->author_key, record->author_key) &&
+           lacks_author(record->author_key, study->author_key);
+}
+
+/* What a record's identifiers lead to. Each mask is a set of identifiers. */
+struct search {
+    struct candidate *best;
+    enum evd_title_match agreement;
+    unsigned held, full, ambiguous, leading; /* has holders; at the limit; cannot choose; leads to a study */
+};
+
+static void search_identifier(struct search *search, const struct evd_matcher *matcher,
+                              const struct evd_match_record *record, size_t index) {
+    const struct holder *first = evd_uuid_map_get(&matcher->holders, record->identities[index]);
+    struct evd_text title_key = record->title_key;
+    unsigned field = 1U << index;
+    size_t count = 0;
+    for (const struct holder *holder = first; holder != NULL; holder = holder->next) {
+        enum evd_title_match agreement = evd_title_compare(title_key, holder->study->title_key);
+        if (agreement < EVD_TITLE_SIMILAR &&
+            evd_title_compare(title_key, holder->study->former_title_key) >= EVD_TITLE_SIMILAR)
+            agreement = EVD_TITLE_SIMILAR;
+        count++;
+        if (agreement == EVD_TITLE_DIFFERENT) continue;
+        if (agreement != EVD_TITLE_MISSING && is_other_work(matcher, record, holder->study, field)) continue;
+        if (agreement == EVD_TITLE_MISSING && first->next != NULL) {
+            search->ambiguous |= field;
+            continue;
+        }
+        search->leading |= field;
+        if (agreement < search->agreement) continue;
+        search->best = holder->study;
+        search->agreement = agreement;
+    }
+    if (count > 0) search->held |= field;
+    if (count >= EVD_LIMIT_IDENTITY_HOLDERS) search->full |= field;
 }
 
 static struct candidate *find_repeat(const struct evd_matcher *matcher, const struct evd_match_record *record) {
@@ -107,6 +152,8 @@ static void fill(struct evd_matcher *matcher, struct candidate *study, const str
     if (fields != 0 && !evd_uuid_is_nil(record->fingerprint)) add_holder(matcher, record->fingerprint, study);
     if (fields & EVD_FIELDS_TITLE && study->title_key.size_bytes == 0)
         study->title_key = evd_text_copy(matcher->holders.arena, record->title_key);
+    if (fields & EVD_FIELDS_AUTHORS) study->author_key = evd_text_copy(matcher->holders.arena, record->author_key);
+    if (fields & EVD_FIELDS_PAGES) study->first_page = record->first_page;
     study->fields |= fields;
 }
 
@@ -138,8 +185,7 @@ struct evd_match evd_matcher_match(struct evd_matcher *matcher, const struct evd
         return refused(EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER);
     struct search search = {.best = matcher->merges ? find_repeat(matcher, record) : NULL};
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)
-        search_identifier(&search, evd_uuid_map_get(&matcher->holders, record->identities[i]), record->title_key,
-                          1U << i);
+        search_identifier(&search, matcher, record, i);
     if (search.best != NULL) return match_best(matcher, record, &search);
     if (search.ambiguous != 0) return refused(EVD_ERROR_AMBIGUOUS_MATCH);
     if (search.full != 0) return refused(EVD_ERROR_TOO_MANY_HOLDERS);
@@ -155,6 +201,8 @@ struct evd_identity_holder evd_identity_holder_of(const struct evd_study *study,
     return (struct evd_identity_holder){.study = study->base.id,
                                         .title_key = evd_title_key(study->title, arena),
                                         .former_title_key = study->former_title_key,
+                                        .author_key = evd_author_key(study->authors, arena),
+                                        .first_page = evd_first_page(study->pages),
                                         .fields = evd_study_row_fields(&row)};
 }
 

@@ -36,7 +36,7 @@ static void append_point(struct key *key, int32_t point) {
     uint8_t bytes[4];
     if (point >= GREEK_ALPHA && point < GREEK_ALPHA + (int32_t)(sizeof greek / sizeof *greek))
         append(key, evd_text_from(greek[point - GREEK_ALPHA]));
-    else if (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO)
+    else if (point == '+' || (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO))
         append(key, (struct evd_text){(const char *)bytes, (size_t)utf8proc_encode_char(point, bytes)});
     else if ((point > 0 && point <= '~' && strchr(":.;?!([]=", point) != NULL) ||
              (category == UTF8PROC_CATEGORY_PD && key->separator != 0))
@@ -174,8 +174,27 @@ static bool contains_title(struct evd_text whole, struct evd_text part) {
     return colon != NULL && starts_with_title(skip(whole, (size_t)(colon - whole.bytes)), part);
 }
 
+/* Words that make an otherwise equal title that of another publication, as a bit set. */
+static unsigned related_work_words(struct evd_text key) {
+    static const char *const words[] = {
+        "reply",      "replies", "response",   "respond",     "re",         "comment", "comments", "commentary",
+        "discussion", "erratum", "correction", "corrigendum", "retraction", "part",    "ii",       "iii"};
+    unsigned found = 0;
+    /* Ovid appends this note to the original article's title. */
+    while (key.size_bytes > 0 && !evd_text_starts_with(key, EVD_TEXT("erratum appears"))) {
+        struct evd_text word = first_word(key);
+        key = skip(key, word.size_bytes);
+        bool is_prefix = evd_text_equal(word, EVD_TEXT("re")) && !evd_text_starts_with(key, EVD_TEXT(":"));
+        for (size_t i = 0; i < sizeof words / sizeof *words && !is_prefix; i++)
+            if (evd_text_equal(word, evd_text_from(words[i]))) found |= 1U << i;
+        key = skip_separator(key);
+    }
+    return found;
+}
+
 enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b) {
     if (a.size_bytes == 0 || b.size_bytes == 0) return EVD_TITLE_MISSING;
     if (evd_text_equal(a, b)) return EVD_TITLE_EQUAL;
-    return contains_title(a, b) || contains_title(b, a) ? EVD_TITLE_SIMILAR : EVD_TITLE_DIFFERENT;
+    if (!contains_title(a, b) && !contains_title(b, a)) return EVD_TITLE_DIFFERENT;
+    return related_work_words(a) == related_work_words(b) ? EVD_TITLE_SIMILAR : EVD_TITLE_DIFFERENT;
 }

@@ -153,8 +153,10 @@ static void look_at_sessions(const char *version) {
                                                       &evd_command_get_session_version_by_id,
                                                       &evd_command_get_session_changes_by_id};
     static const struct evd_command *const wholes[] = {
-        &evd_command_export_answers_csv, &evd_command_export_answers_ndjson, &evd_command_export_series_csv,
-        &evd_command_export_manifest, &evd_command_verify_project};
+        &evd_command_export_answers_csv,     &evd_command_export_answers_ndjson, &evd_command_export_series_csv,
+        &evd_command_export_answers_xlsx,    &evd_command_export_series_xlsx,    &evd_command_export_references_csv,
+        &evd_command_export_references_xlsx, &evd_command_export_references_ris, &evd_command_export_manifest,
+        &evd_command_verify_project};
     struct evd_ids ids = extraction_ids(&house, shared.f);
     struct reply session = extraction_read(&house, shared.f, 1);
     ids.session = imports_id(&session, "sessionId");

@@ -76,7 +76,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProgress', 'listInbox', 'markRead', 'getMailPreference', 'setMailPreference', 'streamEvents']],
   [['admin'], ['rebuildProgress']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [
-    'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory',
+    'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory', 'listCitations',
     'getSession', 'listSessionVersions', 'getSessionVersion', 'getSessionChanges', 'getSessionById', 'listSessionVersionsById', 'getSessionVersionById', 'getSessionChangesById',
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],

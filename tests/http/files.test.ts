@@ -94,3 +94,14 @@ test('quotes around a config value are not part of it', () => {
   for (const value of ['"my data"', "'my data'", '\u00a0"my data"']) assert.match(print(`\ufeffdata = ${value}\r\n`), /^data = my data$/m);
   for (const value of ['"my data', '"my" data', '“my data”']) assert.throws(() => print(`data = ${value}`), /config:1: .*quotes/);
 });
+
+test('exported labels import again', async () => {
+  const source = await Review.create(daemon);
+  ctl(source, 'import', write('labelled.csv', 'title,=a,b\nWalking,"x; y=%3B\nz",2\n'), '--label', '=a', '--label', 'b');
+  for (const format of ['csv', 'ris', 'xlsx']) {
+    const file = join(folder, `labels.${format}`), copy = await Review.create(daemon);
+    ctl(source, 'export', 'references', '-o', file);
+    ctl(copy, 'import', file);
+    assert.equal(parseRecords(ctl(copy, 'export', 'references'))[0]!['labels'], '%3Da=x%3B y=%253B%0Az; b=2', format);
+  }
+});

@@ -1,9 +1,10 @@
 /*
  * Imports: a file of 10,000 rows, each new to the project, sent and waited for until the operation is settled. The
- * floor is the same records, the studies and who holds each identifier, put into a store 1,000 rows at a time.
+ * floor is the same records, the studies, citations and identifiers, put into a store 1,000 rows at a time.
  */
 #include "inside.h"
 
+#include "evidenced/domain/study_fields.h"
 #include "evidenced/domain/study_identity.h"
 #include "evidenced/records/bson.h"
 
@@ -15,7 +16,7 @@ enum {
     FIRST_ROW = 1000000 /* behind the studies it is furnished with */,
     ABSTRACT_BYTES = 1500,
     ROW_BYTES = ABSTRACT_BYTES + 400,
-    RECORDS_A_ROW = 3
+    RECORDS_A_ROW = 4
 };
 
 static void write_row(unsigned number, char row[ROW_BYTES]) {
@@ -151,10 +152,19 @@ static void make_images(struct bench_rows *rows, unsigned number) {
     images[0] = evd_bson_encode(&evd_type_study, &study, &rows->arena);
     images[1] = identity_image(rows, EVD_IDENTITY_DOI, study.doi, study.base.id);
     images[2] = identity_image(rows, EVD_IDENTITY_PMID, study.pmid, study.base.id);
+    struct evd_study_row record = evd_study_row_of(&study);
+    struct evd_citation citation = {.base = study.base,
+                                    .study = study.base.id,
+                                    .import = study.imported_by,
+                                    .place = number + 2,
+                                    .added_at = 1,
+                                    .record = &record};
+    images[3] = evd_bson_encode(&evd_type_citation, &citation, &rows->arena);
 }
 
 static void put_batch(struct bench_rows *rows) {
-    static const evd_collection in[RECORDS_A_ROW] = {EVD_IN_STUDY, EVD_IN_STUDY_IDENTITY, EVD_IN_STUDY_IDENTITY};
+    static const evd_collection in[RECORDS_A_ROW] = {EVD_IN_STUDY, EVD_IN_STUDY_IDENTITY, EVD_IN_STUDY_IDENTITY,
+                                                     EVD_IN_CITATION};
     struct evd_arena arena;
     struct evd_txn *txn = NULL;
     enum { COUNT = BENCH_IMPORT_BATCH * RECORDS_A_ROW };

@@ -14,9 +14,13 @@ enum {
     EVD_STUDY_FIELDS = 15,
 
     EVD_FIELDS_CUSTOM_ID = 0x1,
+    EVD_FIELDS_DOI = 0x2,
+    EVD_FIELDS_PMID = 0x4,
     EVD_FIELDS_DOI_AND_PMID = 0x6,
     EVD_FIELDS_IDENTIFIERS = 0xF,
     EVD_FIELDS_TITLE = 0x10,
+    EVD_FIELDS_AUTHORS = 0x40,
+    EVD_FIELDS_PAGES = 0x1000,
     EVD_FIELDS_DETAILS = 0x3C00, /* volume, issue, pages and keywords, which the first release did not store */
     EVD_FIELDS_YEAR = 0x4000,
     EVD_FIELDS_ALL = 0x7FFF

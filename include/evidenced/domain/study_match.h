@@ -4,6 +4,8 @@
  * An identifier may have several holders whose titles differ. A record matches the holder with a similar title. Where
  * a title is missing, it matches a sole holder and is ambiguous among several. The matcher remembers its decisions, so
  * later records match earlier ones.
+ *
+ * Letters and replies share both DOI and title. They are kept apart by their PMIDs, or by first author and first page.
  */
 #ifndef EVIDENCED_DOMAIN_STUDY_MATCH_H
 #define EVIDENCED_DOMAIN_STUDY_MATCH_H
@@ -20,7 +22,8 @@ struct evd_matcher {
 
 struct evd_match_record {
     evd_uuid id; /* of its study, if it is added */
-    struct evd_text title_key;
+    struct evd_text title_key, author_key;
+    int32_t first_page; /* 0: unknown */
     unsigned fields;
     evd_uuid identities[EVD_STUDY_IDENTIFIERS]; /* nil: none */
     evd_uuid fingerprint;                       /* nil: it has an identifier */
@@ -44,6 +47,12 @@ void evd_matcher_load(struct evd_matcher *matcher, evd_uuid key, const struct ev
 
 /** Decide on the next record, whose keys were loaded. */
 struct evd_match evd_matcher_match(struct evd_matcher *matcher, const struct evd_match_record *record);
+
+/** The start of an author list, normalised like a title. In the arena; no bytes without authors. */
+struct evd_text evd_author_key(struct evd_text authors, struct evd_arena *arena);
+
+/** The first number in a page range, or 0. */
+int32_t evd_first_page(struct evd_text pages);
 
 /** What matching needs to know about a study. */
 struct evd_identity_holder evd_identity_holder_of(const struct evd_study *study, struct evd_arena *arena);

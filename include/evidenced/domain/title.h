@@ -19,7 +19,7 @@ enum evd_title_match { EVD_TITLE_DIFFERENT, EVD_TITLE_MISSING, EVD_TITLE_SIMILAR
 
 /**
  * Compare two keys; symmetric. Similar titles differ only in spacing, articles, one letter inside long words, or a
- * subtitle or heading that just one of them has.
+ * subtitle or heading that just one of them has, unless that marks a reply, comment, correction or part.
  */
 enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b);
 

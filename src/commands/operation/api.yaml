@@ -54,6 +54,7 @@ types:
     description: One page of operations.
   operation_progress:
     description: Items processed and total items.
+    members: {checked: "Roughly how many rows a large import has checked, while `done` is still 0."}
   operation_view:
     description: A background operation, with its progress and result.
     members:

@@ -48,13 +48,13 @@ operations:
     tag: Exports
     summary: Export references as a table
     description: |
-      One row for each study: `studyId` and all bibliographic fields. Importing the file restores those fields.
+      One row for each study: `studyId`, all bibliographic fields and `labels`. Importing the file restores fields and labels.
     response: "studyId,title,abstract\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,\r\n"
   ExportReferencesRis:
     tag: Exports
     summary: Export references as RIS
     description: |
-      One record for each study, with its id in `ID`. Importing the file restores all bibliographic fields.
+      One record for each study, with its id in `ID`. Importing the file restores all bibliographic fields and labels.
     response: "TY  - JOUR\r\nID  - 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5\r\nTI  - Aspirin and early recurrence\r\nER  - \r\n"
   ExportManifest:
     tag: Exports

@@ -20,6 +20,7 @@ static struct evd_operation_progress progress_of(const struct evd_operation *ope
     else
         progress.done = operation->added + operation->matched + operation->refused;
     if (is_import && operation->phase.value == EVD_PHASE_UNDOING) progress.total = operation->added;
+    if (is_import && operation->phase.value == EVD_PHASE_JUDGING) progress.checked = operation->visited;
     return progress;
 }
 

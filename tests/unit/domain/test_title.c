@@ -26,6 +26,11 @@ static const struct {
     {"Abstract 10001", "Abstract 10002", EVD_TITLE_DIFFERENT},
     {"Stroke", "Stroke: prevention", EVD_TITLE_DIFFERENT},
     {"针灸治疗中风", "针灸治疗失眠", EVD_TITLE_DIFFERENT},
+    {"Walking after hip surgery", "Walking after hip surgery - Reply", EVD_TITLE_DIFFERENT},
+    {"Walking after hip surgery", "Re: Walking after hip surgery", EVD_TITLE_DIFFERENT},
+    {"Walking after hip surgery", "Walking after hip surgery. Part 2", EVD_TITLE_DIFFERENT},
+    {"Walking after re-operation", "Walking after reoperation.[Erratum appears in Gait]", EVD_TITLE_SIMILAR},
+    {"Survival in HER2+ cancer", "Survival in HER2- cancer", EVD_TITLE_DIFFERENT},
     {"Stroke", " - ", EVD_TITLE_MISSING},
 };
 
