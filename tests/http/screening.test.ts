@@ -114,6 +114,29 @@ test('complete-and-decide commits both or neither, and the vote survives a full 
   await verified(review);
 });
 
+test('correcting Include to Exclude releases the claim on the form, unless a draft is active', async () => {
+  for (const drafted of [false, true]) {
+    const { review, ada, study } = await team();
+    const screening = await combinedStage(review, single);
+    const { decisionId, claim } = await body(screening.decide(ada, study, 'include'));
+    assert.equal(claim.kind, 'formSlot');
+    if (drafted) await new Tab(review, ada).put({ participants: 1 });
+    await body(screening.decide(ada, study, 'exclude', { baseDecision: decisionId }));
+    assert.equal((await screening.next(ada)).study, drafted ? study : null);
+    await verified(review);
+  }
+});
+
+test('a claimed study that is no longer included does not count as unfinished', async () => {
+  const { review, ada, ben } = await team(2);
+  const abstracts = await Screening.add(review, single);
+  const fullText = await Screening.add(review, single, { requiresInclude: abstracts.profile, maxUnfinishedStudies: 1 });
+  for (const study of review.studies) await body(abstracts.decide(ben, study, 'include'));
+  const claimed = (await fullText.next(ada)).study!;
+  await body(abstracts.decide(ben, claimed, 'exclude', { baseDecision: (await abstracts.read(ben, claimed)).own!.id }));
+  assert.equal((await fullText.next(ada)).study, review.studies.find(study => study !== claimed));
+});
+
 test('racing tabs share one claim, which ends with the last tab', async () => {
   const { review, ada, ben, admin, stage } = await team(8);
   const tabs = [newKey(), newKey(), newKey()];

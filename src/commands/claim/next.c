@@ -41,6 +41,14 @@ static void resume_claim(struct evd_call *call, struct next *state) {
     }
 }
 
+/* The study update needs these; naming them with the study saves a store call. */
+static void prefetch_entries(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid study) {
+    const struct evd_pool_entry **unused = EVD_NEW(evd_call_arena(call), const struct evd_pool_entry *);
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_pool_is_indexed(&workflow->stages[i]))
+            EVD_WANT(call, POOL_ENTRY, evd_pool_entry_id(workflow->stages[i].stage->base.id, study), unused);
+}
+
 /* Sets state->found, or returns why the entry is not for the caller. */
 static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state, const struct evd_pool_entry *entry) {
     const struct evd_next_request *request = call->request;
@@ -53,6 +61,7 @@ static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state
     if (!request->include_skipped && evd_uuids_contain(entry->skipped_by, call->caller)) return EVD_EMPTY_ONLY_SKIPPED;
     state->spent += CANDIDATE_COST;
     EVD_WANT(call, STUDY, entry->study, &study);
+    prefetch_entries(call, state->workflow, entry->study);
     evd_reader_fetch(call);
     enum evd_outcome_code code = try_study(call, state, study, (enum evd_slot_kind)entry->kind.value);
     if (evd_outcome_entry_of(code)->retryable) return EVD_EMPTY_UPDATING;

@@ -1,5 +1,6 @@
 /* A reviewer's claims and unfinished sessions: their limit, and their release when the reviewer is removed. */
 #include "commands/claim/claim.h"
+#include "evidenced/domain/screening.h"
 
 static size_t unfinished_sessions(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules) {
     if (rules->form == NULL) return 0;
@@ -30,6 +31,10 @@ static bool is_at_limit(struct evd_call *call, const struct evd_workload *worklo
     for (size_t i = 0; i < workload->claimed_count; i++) {
         const struct evd_study *study = workload->claimed[i];
         if (evd_uuid_equal(study->base.id, call->ids.study)) continue;
+        /* A corrected vote can take a claimed study out of the stage. The reviewer cannot finish it then. */
+        if (!evd_uuid_is_nil(settings->requires_include) &&
+            !evd_screening_includes(study, rules->required, evd_call_arena(call)))
+            continue;
         held += is_live(call, evd_claim_find(study, settings->form, reviewer)) ||
                 is_live(call, evd_claim_find(study, settings->profile, reviewer));
     }

@@ -9,6 +9,8 @@ struct deciding {
     const struct evd_profile_version *version;
     const struct evd_stage_rules *dependent; /* whose form to claim; NULL: none */
     struct evd_workload workload;
+    const struct evd_claim *unneeded; /* the caller's claim on that form, when they exclude the study */
+    const struct evd_session_draft *draft;
     const struct evd_session_reads *session; /* CompleteAndDecide only */
 };
 
@@ -34,7 +36,6 @@ static void read_decision(struct evd_call *call, struct deciding *state) {
     decision->decided_at = call->now_ms;
     EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(state->at.rules->profile, decision->profile_seq),
              &state->version);
-    evd_reader_fetch(call);
 }
 
 static void read_vote(struct evd_call *call, struct deciding *state, const struct evd_decide_request *request) {
@@ -48,6 +49,9 @@ static void read_vote(struct evd_call *call, struct deciding *state, const struc
     state->dependent = dependent;
     if (request->verdict.value == EVD_VERDICT_INCLUDE)
         state->workload = evd_workload_read(call, call->caller, dependent);
+    else if (state->session == NULL)
+        state->unneeded = evd_claim_find(state->at.update->study, dependent->form->base.id, call->caller);
+    if (state->unneeded != NULL) evd_claim_want_draft(call, call->ids.study, state->unneeded, &state->draft);
 }
 
 static const struct evd_profile_summary *entry_of(const struct deciding *state) {
@@ -121,6 +125,8 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
     evd_screening_apply(update->study, state->at.rules->profile, &state->decision, evd_call_arena(call));
     evd_claim_release(update->study, state->decision.profile, call->caller, evd_call_arena(call));
     update->decision = receipt.decision;
+    if (state->unneeded != NULL)
+        evd_claim_lapse(update->study, state->unneeded, state->draft, call->now_ms, evd_call_arena(call));
     if (state->workload.queue != NULL) claim_dependent(call, state, &receipt);
     if (session != NULL && session->admission.code == EVD_OK)
         receipt.session = evd_save_write(call);

@@ -63,16 +63,16 @@ function validator(schema: Schema): ValidateFunction {
 const shown = (validate: ValidateFunction, value: unknown) =>
   `${ajv.errorsText(validate.errors)}\n${JSON.stringify(value)?.slice(0, 2000)}`;
 
+/** Paths with fewer parameters match first. */
+const routes = operations.map(route => ({ ...route, steps: route.path.split('/') }))
+  .sort((a, b) => a.path.split('{').length - b.path.split('{').length);
+
 /** The operation a request is of; undefined for a path or method the description does not have. */
 export function operationOf(method: string, path: string): Operation | undefined {
   const steps = path.split('?')[0]!.split('/');
-  const fits = (template: string) => {
-    const wanted = template.split('/');
-    return wanted.length === steps.length && wanted.every((step, i) => step.startsWith('{') || step === steps[i]);
-  };
-  const literalFirst = operations.filter(({ path: template, method: of }) => of === method.toLowerCase() && fits(template))
-    .sort((a, b) => a.path.split('{').length - b.path.split('{').length);
-  return literalFirst[0]?.operation;
+  const verb = method.toLowerCase();
+  return routes.find(route => route.method === verb && route.steps.length === steps.length
+    && route.steps.every((step, i) => step === steps[i] || step.startsWith('{')))?.operation;
 }
 
 /** Would a client that checks its requests against the description send this body? */
