@@ -7,6 +7,7 @@
 #include "../../support/street.h"
 
 #include "evidenced/base/limits.h"
+#include "evidenced/records/level.h"
 #include "fleet/private.h"
 
 static struct street street;
@@ -66,7 +67,7 @@ static int64_t await_serving(unsigned number, int64_t most_ms) {
 
 START_TEST(the_first_instance_serves_at_once_and_nothing_is_written_before) {
     street_open(&street);
-    street_move_in(&street, 0, 1, 1);
+    street_move_in(&street, 0, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
     ck_assert(!street_figures(&street, 0).may_write);
     street_pass(&street, 1);
     ck_assert_int_eq(street_state(&street, 0), EVD_FLEET_SERVING);
@@ -78,7 +79,7 @@ END_TEST
 
 START_TEST(a_newcomer_serves_when_the_others_know_of_it) {
     begin(1);
-    street_move_in(&street, 1, 1, 1);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
     ck_assert_int_le(await_serving(1, 10000), 2000);
     ck_assert_uint_eq(street_figures(&street, 0).instances, 2);
     ck_assert_int_eq(save(1, 1, 1), EVD_OK);
@@ -89,7 +90,7 @@ END_TEST
 START_TEST(a_newcomer_does_not_write_beside_one_that_thinks_it_is_alone) {
     begin(1);
     street.houses[0].stands_still = true;
-    street_move_in(&street, 1, 1, 1);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
     int64_t waited_ms = 0;
     for (; street_figures(&street, 0).may_write; waited_ms += 10) {
         ck_assert(!street_figures(&street, 1).may_write);
@@ -159,7 +160,7 @@ START_TEST(where_as_many_as_may_be_have_died_a_newcomer_buries_them_and_serves) 
     street_move_out(&street, 0);
     for (unsigned i = 0; i < EVD_LIMIT_INSTANCES; i++)
         leave_a_dead_one(i);
-    street_move_in(&street, 1, 1, 1);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
     street_pass(&street, 5000);
     ck_assert_int_eq(street_state(&street, 1), EVD_FLEET_JOINING);
     (void)await_serving(1, 2 * STREET_LANDS_WITHIN_MS + 20000);
@@ -172,7 +173,7 @@ END_TEST
 
 START_TEST(a_newer_version_writes_nothing_while_an_older_one_is_there_and_then_the_older_one_cannot_come_back) {
     begin(1);
-    street_move_in(&street, 1, 2, 2);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL + 1, EVD_RECORDS_LEVEL + 1);
     street_pass(&street, 3000);
     ck_assert_int_eq(street_state(&street, 1), EVD_FLEET_HELD_BACK);
     struct house *newer = &street.houses[1].house;
@@ -187,7 +188,7 @@ START_TEST(a_newer_version_writes_nothing_while_an_older_one_is_there_and_then_t
     street_pass(&street, 10000);
     ck_assert_int_eq(street_state(&street, 1), EVD_FLEET_SERVING);
     ck_assert_int_eq(save(1, 2, 2), EVD_OK);
-    street_move_in(&street, 0, 1, 1);
+    street_move_in(&street, 0, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
     street_pass(&street, 10);
     ck_assert_int_eq(street_state(&street, 0), EVD_FLEET_TOO_OLD);
     ck_assert_int_eq(save(0, 3, 3), EVD_STORE_IS_UNAVAILABLE);
@@ -202,7 +203,7 @@ END_TEST
 START_TEST(an_older_version_that_slept_through_an_update_writes_nothing_when_it_wakes) {
     begin(1);
     street.houses[0].stands_still = true;
-    street_move_in(&street, 1, 2, 2);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL + 1, EVD_RECORDS_LEVEL + 1);
     street_pass(&street, STREET_LANDS_WITHIN_MS + 20000);
     ck_assert_int_eq(save(1, 1, 1), EVD_OK);
     ck_assert_int_eq(save(0, 2, 2), EVD_STORE_IS_UNAVAILABLE);
@@ -215,7 +216,7 @@ END_TEST
 
 START_TEST(a_newer_version_with_the_same_floor_writes_beside_an_older_one) {
     begin(1);
-    street_move_in(&street, 1, 2, 1);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL + 1, EVD_RECORDS_FLOOR);
     (void)await_serving(1, 3000);
     ck_assert_int_eq(save(0, 1, 1), EVD_OK);
     ck_assert_int_eq(save(1, 2, 2), EVD_OK);
@@ -277,7 +278,7 @@ static enum simulated_fate revoke_alone(void *self, enum simulated_call call) {
 
 START_TEST(what_a_newcomer_read_before_it_had_a_place_is_nothing_to_write_on) {
     begin(1);
-    street_move_in(&street, 1, 1, 1);
+    street_move_in(&street, 1, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
     simulated_store_decide(street.store, revoke_alone, NULL);
     ck_assert_int_eq(save(1, 1, 2), EVD_STORE_IS_UNAVAILABLE);
     ck_assert_int_eq(save(1, 1, 2), EVD_NOT_FOUND);
