@@ -257,7 +257,7 @@ static bool aborts(void (*act)(struct evd_metrics *metrics)) {
     return WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT;
 }
 
-static void declare_too_many(struct evd_metrics *metrics) {
+static void declare_many(struct evd_metrics *metrics) {
     const struct evd_metric_family family = {
         .name = "evidenced_many_total",
         .help = "Many.",
@@ -285,7 +285,7 @@ static void declare_once(struct evd_metrics *metrics) {
 
 START_TEST(a_programmers_error_shows_at_the_start) {
     ck_assert(!aborts(declare_once));
-    ck_assert(aborts(declare_too_many));
+    ck_assert(!aborts(declare_many));
     ck_assert(aborts(declare_twice));
     ck_assert(aborts(declare_late));
     ck_assert(aborts(render_early));

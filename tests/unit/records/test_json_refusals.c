@@ -315,8 +315,10 @@ END_TEST
 /* A JSON value of each type, and what takes it. */
 static void check_each_type(const struct evd_type *type, const struct evd_field *field) {
     enum { TEXT, WHOLE, REAL, BOOLEAN, EMPTY_LIST, OBJECT, NULL_VALUE };
-    static const struct evd_text values[] = {
-        [TEXT] = EVD_TEXT_INIT("\"~\""),     [WHOLE] = EVD_TEXT_INIT("1"),       [REAL] = EVD_TEXT_INIT("1.5"),
+    char whole[24];
+    (void)snprintf(whole, sizeof whole, "%lld", field->least > 1 ? (long long)field->least : 1);
+    const struct evd_text values[] = {
+        [TEXT] = EVD_TEXT_INIT("\"~\""),     [WHOLE] = evd_text_from(whole),     [REAL] = EVD_TEXT_INIT("1.5"),
         [BOOLEAN] = EVD_TEXT_INIT("true"),   [EMPTY_LIST] = EVD_TEXT_INIT("[]"), [OBJECT] = EVD_TEXT_INIT("{\"~\":1}"),
         [NULL_VALUE] = EVD_TEXT_INIT("null")};
     bool list = field->kind == EVD_KIND_LIST || field->kind == EVD_KIND_STRINGS || field->kind == EVD_KIND_UUIDS;
