@@ -6,33 +6,32 @@ info:
   summary: The command service behind a collaborative systematic review.
   description: |-
     Reviewers extract data from studies into forms; administrators set up the project, its forms, stages and studies.
-    No reviewer's work is ever lost, doubled or silently overwritten: that is what the rules below are for.
+    No reviewer's work is ever lost, doubled or silently overwritten if clients follow the rules below.
 
-    ## In one minute
+    ## Basics
 
-    - Every call needs `Authorization: Bearer <token>`.
-    - Every command that has a header `Idempotency-Key` needs it: a UUID you make up, new for each thing the person does.
-      When an answer does not arrive, send **the same request with the same key**: it takes effect once, and you get the
-      first answer again, byte for byte, with the header `Idempotency-Replayed: true`.
-    - What you change, you changed *from* something: `baseVersion`, `baseRevision`. If that has moved meanwhile the answer
-      is `StaleBase`, nothing is written, and the person decides. Never fill in "whatever is current".
-    - Everything that is not a success is `application/problem+json` with an `outcome`. Decide by `outcome` and
-      `retryable`, show `detail` to the person, and wait as long as `Retry-After` says when it is there.
+    - Every request needs `Authorization: Bearer <token>`.
+    - Commands need an `Idempotency-Key`: a new UUID for each user action. If the response is lost, send **the same request
+      with the same key**. It takes effect once, and you get the original response with `Idempotency-Replayed: true`.
+    - A change names the state it is based on (`baseVersion`, `baseRevision`). If that state is outdated, the response is
+      `StaleBase` and the user must decide. Never substitute the current base automatically.
+    - Errors are `application/problem+json`. Branch on `outcome` and `retryable`, show `detail`, and honour `Retry-After`.
 
-    ## What to do with a refusal
+    ## Handling errors
 
-    | answer | do |
+    | Response | Action |
     |---|---|
-    | `retryable: true` | wait for `Retry-After` seconds, send the same request with the same key |
-    | 409, `retryable: false` | show `detail`; load what changed; let the person decide; send a new request with a new key |
-    | 400, 413, 415 | a fault of the client: `pointer`, `header` or `parameter` names the place |
-    | 401 | get a new token, send the same request with the same key |
-    | 404 | it is not there, or this person is no member of the project: the two look the same |
+    | `retryable: true` | wait `Retry-After` seconds, then retry with the same key |
+    | 409, `retryable: false` | show `detail`, reload, let the user decide, then send a new request with a new key |
+    | 400, 413, 415 | fix the client; `pointer`, `header` or `parameter` locates the error |
+    | 401 | get a new token and retry with the same key |
+    | 404 | the resource does not exist, or the user is not a project member |
     | network error, time-out, 502, 503 or 504 of a proxy | send the same request with the same key |
 
-    An answer of 400 or above that is no `application/problem+json` comes from something in between: go by its status.
+    An error without a problem document comes from a proxy or the HTTP library; use its status code.
 
-    A refusal never writes anything, and what the person typed stays with them. Each outcome has a page: its `type`
+    A refused change is not applied. A refused Save or autosave may still store its content as a conflict copy (`copyId`).
+    Each outcome has a page: its `type`
     `urn:evidenced:problem:stale-base` is explained at `/problems/stale-base`.
 
     ## Conventions
@@ -41,47 +40,43 @@ info:
       bare or in double quotes.
     - **Stamps** order everything that was written. They are 64-bit numbers and therefore decimal strings: compare them as
       integers (`BigInt`), never as text.
-    - **Times** are RFC 3339, UTC, milliseconds. They are for people; they order nothing.
+    - **Times** are RFC 3339, UTC, milliseconds. Use them for display, not for ordering.
     - **Numbers in answers**: a whole number stays within ±(2⁵³−1); a decimal is a string and kept digit for digit, so `1.50`
       is not `1.5`; a date is `YYYY-MM-DD`.
-    - **Conditions**: what is changed often and by one tab (a draft) is changed under `If-Match: "<etag>"`, or made under
-      `If-None-Match: *`. The answer's `ETag` is the next one. 412 (`PreconditionFailed`): it is another one by now. 428: the
-      request says neither. Such commands carry no `Idempotency-Key`; one that is there is ignored.
-    - **Long work** is answered 202 with the `Location` of an operation. Read it there, as often as `Retry-After` says, until it
-      is settled; or say `Prefer: wait=N`, and the answer takes up to N seconds and is what came of it. The same request with
-      the same key gives the same `Location` for ever.
-    - **Long answers** come in pieces (`Transfer-Encoding: chunked`). One that cannot be finished is cut off, and HTTP clients
-      then report an error: such a file is not whole, throw it away and ask again.
+    - **Preconditions**: create a draft with `If-None-Match: *` and update it with `If-Match: "<etag>"`, using the last response's
+      `ETag`. A mismatch gets 412 and a missing precondition 428. These requests ignore `Idempotency-Key`.
+    - **Long-running commands** return 202 with an operation's `Location`. Poll it at the `Retry-After` interval, or send
+      `Prefer: wait=N` to wait up to N seconds for the result. A retry always returns the same `Location`.
+    - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
     - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
       The format and the encoding are detected from the content.
-    - **Bodies** are otherwise `application/json`, UTF-8, with a `Content-Length` and no `Content-Encoding`, at most 32 levels deep. A
-      member the request does not have is a 400: a misspelt base must never be ignored. A member that occurs twice is one
-      too, and so is a query parameter the path does not take. An optional member may be left out or `null`; both mean the same. `maxLength` counts characters as everywhere in
-      JSON Schema; the service counts bytes of UTF-8, `x-max-bytes`.
-    - **Replies may grow** optional members and names within `/v1`: ignore what you do not know.
-    - **Lists** come in pages: follow `next` as `cursor` until it is null. The order is stable but not a snapshot: what is
-      added while you page may or may not be met; nothing is skipped or met twice.
+    - **Bodies** are otherwise `application/json`, UTF-8, without `Content-Encoding`, at most 32 levels deep. Unknown or repeated
+      members and unknown query parameters get 400, so a misspelt base is never ignored. An optional member may be omitted or
+      `null`. `maxLength` counts characters; the service enforces `x-max-bytes`, in UTF-8 bytes.
+    - **Responses may gain** optional members and enum values within `/v1`. Ignore unknown ones.
+    - **Lists** are paginated: pass `next` as `cursor` until it is null. The order is stable, and nothing is skipped or repeated.
+      Items added during paging may or may not appear.
     - **Reads** carry an `ETag`; send it as `If-None-Match` and get a 304 when nothing changed. Immutable versions may be
-      cached for ever, everything else is `no-store`. Every `GET` also answers `HEAD`; `OPTIONS` says what a path takes.
+      cached indefinitely; everything else is `no-store`. Every `GET` route supports `HEAD`, and `OPTIONS` lists a route's methods.
     - **Blinding**: a reviewer sees counts and their own entry, never what other reviewers answered or decided.
       Administrators and reconcilers see members.
     - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
 
     ## Units, chosen options, references, series
 
-    Some questions are asked again and again in one study: for each treatment, each cohort, each outcome.
+    Some questions repeat within a study: for each treatment, each cohort, each outcome.
 
     - A **unit** question's answer makes an *instance*: its value is the instance's name (`"Aspirin 100 mg"`), its id a UUID in
-      lower case that you make up. The last step of its `path` is its own: question `treatment`, path
+      lower case that the client generates. The last step of its `path` is its own: question `treatment`, path
       `[{"question": "treatment", "element": "6f1c…"}]`.
     - A **split** multichoice has one answer for each chosen option: value `true`, the option's id in the last step of its path.
     - A question with `unit`, or with such a question as its `parent`, is asked once under each instance or option: its path
-      has a step for each unit and split question above it, from the top. A boolean in a cohort can so ask a question of that
-      cohort only.
-    - **Deleting** an instance, or un-choosing an option, is withdrawing its own place; all answers below it go with it.
-    - A **reference** is a list of instances' ids of its `target`. They must be there: an instance that something still points
-      at is not deleted, the refusal lists every `brokenReference`; change those answers in the same request.
-    - A **series** is a list of points, one for each `time`. Their order means nothing.
+      has a step for each unit and split question above it, from the top. For example, a boolean in one cohort can show
+      a question for that cohort only.
+    - To **delete** an instance or deselect an option, withdraw its own path. Its child answers are withdrawn too.
+    - A **reference** lists ids of existing instances of its `target`. Deleting a referenced instance is refused with
+      `brokenReference`, unless the same request updates the references.
+    - A **series** is an unordered list of points, one per `time`.
 
     An answer below an instance may come in the same request as the instance itself, in any order.
   license:
@@ -89,30 +84,36 @@ info:
     url: https://www.apache.org/licenses/LICENSE-2.0
 servers:
   - url: http://127.0.0.1:8080
-    description: Where the service listens unless told otherwise.
+    description: The default address.
 security:
   - token: []
 tags:
   - name: Projects
-    description: A project, and who may do what in it.
+    description: Projects, members and roles.
   - name: Forms
-    description: What is asked, and its published versions.
+    description: Questions and published form versions.
   - name: Stages
-    description: The steps of a review, each with settings and perhaps a form.
+    description: The steps of a review and their settings.
   - name: Studies
-    description: What is reviewed.
+    description: The publications under review.
   - name: Imports
-    description: Files of references brought in and taken back, and what became of each row.
+    description: Importing reference files, per-row results and undo.
   - name: Sessions
     description: One reviewer's work on one study's form.
   - name: Drafts
-    description: What is typed and not saved yet; two tabs.
+    description: Autosave, leases and conflict copies.
   - name: Exports
-    description: Everybody's completed answers, as tables and lines; and whether what is stored holds together.
+    description: Data exports and consistency checks.
   - name: Service
-    description: Probes and explanations. No token is needed.
+    description: Health probes and problem pages. No token is needed.
+  - name: Bulk updates
+    description: Changing many studies from a spreadsheet, all or nothing. See docs/bulk-updates.md.
   - name: Claims
     description: Getting the next study, holding it while you work, and releasing studies in batches.
+  - name: Progress and notices
+    description: How far a stage is, what needs a person, and hints that something changed.
+  - name: Reconciliation
+    description: Tasks, the blinded comparison, gold and queries.
   - name: Locks
     description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/locks.md for the guarantees.
   - name: Screening
@@ -141,7 +142,7 @@ paths:
               name: Aspirin after stroke
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -167,7 +168,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -227,15 +228,17 @@ paths:
       operationId: listProjects
       tags:
         - Projects
-      summary: List one's own projects
-      description: Those the caller has a role in, by name. Over the control socket the operator gets all there are, without roles.
+      summary: List your projects
+      description: |-
+        Projects in which the caller has a role, ordered by name. Over the control socket the operator gets all projects,
+        without roles.
       parameters:
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Cursor"
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -310,7 +313,7 @@ paths:
         - Projects
       summary: Read a project
       description: |-
-        With the caller's own roles in it, so that a client knows what to offer.
+        Includes the caller's roles.
 
         Any role in the project may do this.
       parameters:
@@ -318,7 +321,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -393,9 +396,8 @@ paths:
         - Projects
       summary: Set a person's roles
       description: |-
-        Replaces all roles the person has in the project. No roles: they are no member any more. When the answer arrives,
-        no later answer of the service goes to somebody whose membership was taken away. The last administrator cannot be
-        taken away (`ValidationFailed`, code `lastAdmin`).
+        Replaces the user's roles in the project. An empty list removes the member, who has no access once this response is
+        sent. The last administrator cannot be removed (`ValidationFailed`, code `lastAdmin`).
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -413,7 +415,7 @@ paths:
                 - reviewer
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -439,7 +441,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -454,6 +457,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -463,6 +467,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -483,6 +488,7 @@ paths:
       x-max-bytes: 1048576
       x-outcomes:
         - RetryableConflict
+        - Locked
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -499,9 +505,9 @@ paths:
       operationId: listMembers
       tags:
         - Projects
-      summary: List who works in the project
+      summary: List members
       description: |-
-        Also those whose roles were taken away, with no roles. In the order of their ids.
+        Ordered by id. Former members are listed with no roles.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -511,7 +517,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -585,8 +591,7 @@ paths:
         - Forms
       summary: Create a form
       description: |-
-        With its questions; all faults of the definition come at once, as `ValidationFailed`. Make the stages that use the form
-        before you publish it: its bindings and its capacity are fixed from then on.
+        Creates a form with its questions. All definition errors are returned together as `ValidationFailed`.
 
         Needs the role `admin`. The body has at most 8 MiB.
       parameters:
@@ -621,7 +626,7 @@ paths:
                       - "true"
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -647,7 +652,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -662,6 +668,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -671,6 +678,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -691,6 +699,7 @@ paths:
       x-max-bytes: 8388608
       x-outcomes:
         - RetryableConflict
+        - Locked
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -709,7 +718,7 @@ paths:
         - Forms
       summary: List the forms
       description: |-
-        By name, without their draft definitions.
+        Ordered by name, without draft definitions.
 
         Any role in the project may do this.
       parameters:
@@ -719,7 +728,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -798,7 +807,7 @@ paths:
         - Forms
       summary: Read a form
       description: |-
-        With its draft definition. Its `version` is the `baseVersion` of a publication.
+        Includes the draft definition. Use `version` as the `baseVersion` of a publication.
 
         Any role in the project may do this.
       parameters:
@@ -807,7 +816,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -882,6 +891,226 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/forms/{form}/draft:
+    post:
+      operationId: editForm
+      tags:
+        - Forms
+      summary: Replace the form's draft
+      description: |-
+        Validates the questions and stores them as the draft. Published versions do not change. The response is `StaleBase` if
+        the draft was edited after `baseVersion`.
+
+        Needs the role `admin`. The body has at most 8 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditFormRequest"
+            example:
+              baseVersion: 3
+              questions:
+                - id: randomised
+                  label: Was allocation random?
+                  kind: boolean
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: EditForm
+      x-capability: administer
+      x-max-bytes: 8388608
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/changes:
+    get:
+      operationId: getFormChanges
+      tags:
+        - Forms
+      summary: Compare two versions
+      description: |-
+        Lists the added, changed and removed questions. Without parameters it compares the draft with the published version.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - name: from
+          in: query
+          description: "The earlier version. Default: the one before `to`."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 500
+        - name: to
+          in: query
+          description: "The later version. Default: the draft."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 500
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FormChanges"
+              example:
+                from: 1
+                to: null
+                reordered: false
+                items:
+                  - questionId: funding
+                    kind: added
+                    after:
+                      id: funding
+                      label: Who funded it?
+                      kind: text
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetFormChanges
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/publications:
     post:
       operationId: publishForm
@@ -889,9 +1118,11 @@ paths:
         - Forms
       summary: Publish the form's draft
       description: |-
-        The draft becomes the form's first version, which never changes again. `baseVersion` is the `version` of the form
-        the person looked at; when the form moved since, the answer is `StaleBase` and the person looks again. A form that no
-        stage shows is not published. A second publication is `Refused` (`notYetAvailable`).
+        The draft becomes the form's next version, which never changes. `baseVersion` is the `version` of the form that the
+        publisher looked at. A stage must bind the form. `sharedQuestions` lists the answers it shares with other forms.
+
+        A later publication also returns `operationId`. Saves are `Fenced` until the commands in flight have ended; the operation
+        then applies `policy` to each study. Meanwhile reviewers keep saving, and new reviewers get `PublicationInProgress`.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -908,7 +1139,7 @@ paths:
               baseVersion: 2
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -935,13 +1166,17 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `PreviewDigestChanged`: The impact has changed.
             - `ValidationFailed`: Some answers need attention.
           headers:
             X-Request-Id:
@@ -954,22 +1189,30 @@ paths:
                 oneOf:
                   - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/PreviewDigestChanged"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
                   propertyName: outcome
                   mapping:
                     StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -987,11 +1230,15 @@ paths:
       x-outcomes:
         - StaleBase
         - RetryableConflict
+        - Locked
         - Fenced
         - OutcomeUnknown
         - Refused
+        - PublicationInProgress
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - StageCompleted
+        - PreviewDigestChanged
         - ValidationFailed
         - Malformed
         - NotFound
@@ -1007,7 +1254,7 @@ paths:
         - Forms
       summary: Read a published version
       description: |-
-        It never changes, so a client may keep it for ever.
+        The version is immutable and can be cached indefinitely.
 
         Any role in the project may do this.
       parameters:
@@ -1017,7 +1264,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1095,8 +1342,8 @@ paths:
         - Stages
       summary: Create a stage
       description: |-
-        With its first settings. A stage that shows a form is made before the form is published; afterwards binding it is
-        `Refused` (`notYetAvailable`). Several stages may show one form: the work on it is shared.
+        Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
+        a `reevaluation` operation.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -1113,7 +1360,7 @@ paths:
               formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1139,8 +1386,9 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -1155,6 +1403,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
@@ -1165,6 +1414,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
@@ -1186,6 +1436,7 @@ paths:
       x-max-bytes: 1048576
       x-outcomes:
         - RetryableConflict
+        - Locked
         - Fenced
         - OutcomeUnknown
         - Refused
@@ -1205,7 +1456,7 @@ paths:
         - Stages
       summary: List the stages
       description: |-
-        By name, with the settings in force.
+        Ordered by name, with current settings.
 
         Any role in the project may do this.
       parameters:
@@ -1215,7 +1466,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1293,7 +1544,7 @@ paths:
         - Stages
       summary: Read a stage
       description: |-
-        With the settings in force.
+        Includes the current settings.
 
         Any role in the project may do this.
       parameters:
@@ -1302,7 +1553,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1371,6 +1622,492 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/settings:
+    post:
+      operationId: publishStageSettings
+      tags:
+        - Stages
+      summary: Change a stage's settings
+      description: |-
+        Publishes the next version of the settings; members that are left out keep their values. Commands in the stage are
+        `Fenced` until those in flight have ended. The operation then re-evaluates the studies and releases the claims that
+        can no longer lead to a Save. Saved work and drafts are kept.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StageSettingsRequest"
+            example:
+              baseVersion: 7
+              capacity:
+                target: 3
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PublishStageSettings
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/complete:
+    post:
+      operationId: completeStage
+      tags:
+        - Stages
+      summary: Complete a stage
+      description: |-
+        The stage is `Completing`, and its commands are `Fenced`, while the operation looks for unfinished work. If it finds
+        none, the stage becomes `Completed`. Otherwise the stage is `Active` again, and the operation ends with the refusal
+        `NotReady` and `result.blockers`.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CompleteStageRequest"
+            example:
+              dryRun: true
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: stageCompletion
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CompleteStage
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/reopen:
+    post:
+      operationId: reopenStage
+      tags:
+        - Stages
+      summary: Reopen a completed stage
+      description: |-
+        Makes it `Active` again and records the reason in the audit trail.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+            example:
+              reason: The search was updated.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReopenStage
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/studies/batch:
     post:
       operationId: addStudies
@@ -1404,7 +2141,7 @@ paths:
               skipRefused: true
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1435,7 +2172,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -1450,6 +2188,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -1459,6 +2198,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -1479,6 +2219,7 @@ paths:
       x-max-bytes: 8388608
       x-outcomes:
         - RetryableConflict
+        - Fenced
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -1498,8 +2239,8 @@ paths:
         - Studies
       summary: List the studies
       description: |-
-        In an order that is fixed for ever but arbitrary. With `stage` and `state` only those a reviewer may look for there:
-        a page may then have fewer studies than `limit`, even none, and still a `next`.
+        The order is arbitrary but stable. When filtered by `stage` and `state`, a page may be short or empty and still have a
+        `next` cursor.
 
         Any role in the project may do this.
       parameters:
@@ -1511,7 +2252,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1589,8 +2330,8 @@ paths:
         - Studies
       summary: Read a study
       description: |-
-        Bibliographic fields, and for each form that anybody worked on the counts and the caller's own entry. What other
-        reviewers did is there (`members`) only for who may see it.
+        Returns the bibliographic fields and, for each form with sessions, the counts and the caller's entry. `members` is
+        included only if the caller may see others' work.
 
         Any role in the project may do this.
       parameters:
@@ -1599,7 +2340,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1690,8 +2431,8 @@ paths:
         - Studies
       summary: Correct a study's fields
       description: |-
-        What is in `set` is set, what `clear` names is taken away, everything else stays. `metadataVersion` is the study's as
-        the person looked at it: when somebody corrected it since, the answer is `StaleBase`, base `metadata`. Identifiers
+        Sets the fields in `set` and removes those in `clear`. `metadataVersion` is the value the user saw.
+        If it is outdated, the response is `StaleBase`, base `metadata`. Identifiers
         move with the study: an old one is free at once; one held by a study with a similar or missing title is `ValidationFailed`, code
         `heldByAnotherStudy`, with that study's `studyId`.
 
@@ -1716,7 +2457,7 @@ paths:
                 - url
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1742,10 +2483,10 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -1871,7 +2612,7 @@ paths:
               leaseMs: 15000
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1893,7 +2634,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `LockNotHeld`: The lock is not held.
@@ -1998,7 +2739,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2115,7 +2856,7 @@ paths:
               token: 000000000000-00006b2dbf41-000000000000-00000000002a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2137,7 +2878,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `LockNotHeld`: The lock is not held.
@@ -2247,7 +2988,7 @@ paths:
               token: 000000000000-00006b2dbf41-000000000000-00000000002a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2269,7 +3010,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `LockNotHeld`: The lock is not held.
@@ -2367,7 +3108,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2461,7 +3202,7 @@ paths:
               delegationSeconds: 30
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2490,7 +3231,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
           headers:
@@ -2560,7 +3301,7 @@ paths:
               name: a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2589,7 +3330,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
           headers:
@@ -2658,7 +3399,7 @@ paths:
               generation: 1
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2688,7 +3429,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
           headers:
@@ -2841,7 +3582,7 @@ paths:
               type: string
       responses:
         "200":
-          description: "It is settled: the client preferred to wait, and this is what came of it."
+          description: "The finished operation, if the client sent `Prefer: wait`."
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2882,7 +3623,7 @@ paths:
                 undoneBy: null
                 refusal: null
         "202":
-          description: It is accepted and under way. The receipt; or, when the client preferred to wait, the operation as it stands.
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2933,7 +3674,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -2948,6 +3690,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -2957,6 +3700,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -2977,6 +3721,7 @@ paths:
       x-max-bytes: 536870912
       x-outcomes:
         - RetryableConflict
+        - Locked
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -2996,10 +3741,9 @@ paths:
         - Imports
       summary: Undo an import
       description: |-
-        An operation of its own: each study the import added is taken away when it is as it was added. One that somebody has
-        worked on or corrected since, or that another import or batch was matched to, stays, and is listed with the result
-        `stayed`; it goes once that import is undone too. What is taken away is found by nobody any more, and its identifiers
-        are free: the file can be imported again. An import can be undone again while anything of it stayed; dry runs and refused
+        Starts an operation that removes the studies the import added. A study that has since been worked on, corrected or matched
+        by another import or batch remains, with the result `stayed`. Removed studies release their identifiers, so the file can be
+        imported again. Undo can be repeated while studies remain, for example after undoing the matching import; dry runs and refused
         imports have nothing to undo. Fields that the import filled in are emptied, unless they were corrected since or
         another import gave them too.
 
@@ -3011,7 +3755,7 @@ paths:
         - $ref: "#/components/parameters/Prefer"
       responses:
         "200":
-          description: "It is settled: the client preferred to wait, and this is what came of it."
+          description: "The finished operation, if the client sent `Prefer: wait`."
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3052,7 +3796,7 @@ paths:
                 undoneBy: null
                 refusal: null
         "202":
-          description: It is accepted and under way. The receipt; or, when the client preferred to wait, the operation as it stands.
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3103,7 +3847,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -3118,6 +3863,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -3127,6 +3873,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -3146,6 +3893,7 @@ paths:
       x-capability: administer
       x-outcomes:
         - RetryableConflict
+        - Locked
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -3163,7 +3911,7 @@ paths:
       operationId: listOperationRows
       tags:
         - Imports
-      summary: What became of the rows
+      summary: List row results
       description: |-
         In the file's order. Without `result` those somebody may want to look at: refused, matched, stayed, rows with warnings,
         and empty rows in
@@ -3186,7 +3934,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3275,7 +4023,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3347,6 +4095,588 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/bulk-updates:
+    post:
+      operationId: createBulkUpdate
+      tags:
+        - Bulk updates
+      summary: Update studies from a spreadsheet
+      description: |-
+        The body is a CSV, TSV or XLSX file of at most 50 MiB with a `studyId` column. Other columns are named after a study's
+        fields; `stageId`, `reviewerId`, `decision` and `reason` record a decision in an external stage. An empty cell leaves its
+        field alone, and `<clear>` unsets it. An unreadable file is `ValidationFailed`. Otherwise an operation starts: poll
+        `Location`, or send `Prefer: wait=30`. One invalid row or busy study ends it as `refused` with no study changed;
+        `result.bulkUpdate` says why.
+
+        Needs the role `admin`. The body has at most 50 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/DryRun"
+        - $ref: "#/components/parameters/Delimiter"
+        - name: encoding
+          in: query
+          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          schema:
+            type: string
+        - name: sheet
+          in: query
+          description: The name of the workbook's sheet to read. Detected unless given.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema:
+              type: string
+            example: |-
+              studyId,customId
+              3c4d5e6f-7081-8293-a4b5-c6d7e8f90011,0042
+          text/tab-separated-values:
+            schema:
+              type: string
+          application/x-research-info-systems:
+            schema:
+              type: string
+          application/octet-stream:
+            schema:
+              type: string
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: bulkUpdate
+                status: running
+                phase: planning
+                progress:
+                  done: 0
+                  total: 1
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 1
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateBulkUpdate
+      x-capability: administer
+      x-max-bytes: 52428800
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/bulk-updates/{operation}/rows:
+    get:
+      operationId: listBulkUpdateRows
+      tags:
+        - Bulk updates
+      summary: Read the row report
+      description: |-
+        One item per study and per refused row, ordered by result and then by row. It is the same for a dry run, and is deleted
+        30 days after the update ends.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - name: only
+          in: query
+          description: Only rows with this result.
+          schema:
+            type: string
+            enum:
+              - changed
+              - unchanged
+              - refused
+              - busy
+              - quarantined
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BulkRowPage"
+              example:
+                items:
+                  - row: 2
+                    studyId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011
+                    result: changed
+                    changes:
+                      - field: customId
+                        old: null
+                        new: "0042"
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListBulkUpdateRows
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/bulk-updates/{operation}/undo:
+    post:
+      operationId: undoBulkUpdate
+      tags:
+        - Bulk updates
+      summary: Undo a bulk update
+      description: |-
+        Starts a bulk update that restores the old values. It is refused whole, listing the studies as `changedSince`, if
+        their fields or external decisions have changed. Reviewers' saved work does not prevent it.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/DryRun"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: bulkUpdate
+                status: running
+                phase: planning
+                progress:
+                  done: 0
+                  total: 1
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 1
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UndoBulkUpdate
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/bulk-updates/{operation}/release:
+    post:
+      operationId: releaseBulkUpdate
+      tags:
+        - Bulk updates
+      summary: Release a quarantine
+      description: |-
+        Lets a quarantined update unlock its studies as they are. The caller, time and reason stay on the operation.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BulkReleaseRequest"
+            example:
+              reason: A maintenance script wrote to the database.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                version: 14
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseBulkUpdate
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/operations:
     get:
       operationId: listOperations
@@ -3354,7 +4684,7 @@ paths:
         - Imports
       summary: List the operations
       description: |-
-        Of this project, the newest first.
+        The project's operations, newest first.
 
         Needs the role `admin`.
       parameters:
@@ -3364,7 +4694,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3457,8 +4787,7 @@ paths:
         - Imports
       summary: Read an operation
       description: |-
-        How far it is, and what came of it. While it runs the answer carries `Retry-After`. Of a dry run the counts say what
-        would become of the rows.
+        Returns progress and results, with `Retry-After` while the operation runs. A dry run's counts are predictions.
 
         Needs the role `admin`.
       parameters:
@@ -3467,7 +4796,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3570,7 +4899,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3596,7 +4925,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -3611,6 +4941,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -3620,6 +4951,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -3639,6 +4971,7 @@ paths:
       x-capability: administer
       x-outcomes:
         - RetryableConflict
+        - Locked
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -3656,25 +4989,23 @@ paths:
       operationId: save
       tags:
         - Sessions
-      summary: Save one's answers
+      summary: Save answers
       description: |-
-        Makes one new version of the caller's session: the answers of `baseVersion` with the changes laid over. Send only
-        what changed. The first Save has `baseVersion: null`; every later one the `versionId` of the receipt before.
+        Creates a version of the caller's session by applying changes to `baseVersion`. Send only changed answers.
+        `baseVersion` is null for the first Save, and then the `versionId` of the previous receipt.
 
-        Save is tolerant: missing and out-of-range answers are kept, only what cannot be an answer at all is refused. It
-        makes a completed session incomplete again; the completed version stays in the history.
+        Save allows missing and out-of-range answers, and refuses malformed ones. It makes a completed session incomplete; the
+        completed version stays in the history. Withdrawing an instance or split option also withdraws its child answers.
 
-        Withdrawing the place of an instance, or of an option of a split question, withdraws all answers below it.
-
-        | refusal | what happened | do |
+        | Refusal | Cause | Action |
         |---|---|---|
         | `StaleBase`, base `session` | another tab saved | read the session, show both, save from the new base |
-        | `StaleBase`, base `answers` | another form of the same author changed a shared answer | show both values, save again with the current `baseRevision`; an equal value is never a conflict |
-        | `StaleBase`, base `draft` | the stored draft is not the one declared | read the session, compare |
-        | `EnoughReviewers`, `AtCapacity` | first Save only: others were faster | keep the draft, offer another study |
-        | `Locked`, `Fenced`, `RetryableConflict` | something is under way | wait, same key again |
+        | `StaleBase`, base `answers` | the author changed a shared answer in another form | show both values, save with the current `baseRevision`; equal values never conflict |
+        | `StaleBase`, base `draft` | the stored draft differs from the declared one | read the session and compare |
+        | `EnoughReviewers`, `AtCapacity` | no reviewer slot is free | keep the draft, offer another study |
+        | `Locked`, `Fenced`, `RetryableConflict` | other work is in progress | wait, retry with the same key |
         | `StageCompleted` | the stage is closed | keep the draft; it needs a change request |
-        | `ValidationFailed` | see `errors`, one for each place | mark the places |
+        | `ValidationFailed` | see `errors` | mark the fields |
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -3700,7 +5031,7 @@ paths:
                   baseRevision: null
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3734,18 +5065,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -3875,11 +5206,11 @@ paths:
       operationId: complete
       tags:
         - Sessions
-      summary: Complete one's session
+      summary: Complete your session
       description: |-
-        A Save that is also checked as a whole: required answers, ranges, options, questions that hang under others, each
-        instance and each chosen option for itself. **All** errors come at once, each with the question, its place, the
-        rule, what was expected and what was found. The refusals are those of Save.
+        Saves and validates the whole session: required answers, ranges, options and conditions, for each instance and
+        selected option. All errors are returned together, each with its question, path, rule, and expected and actual values.
+        Refusals are the same as for Save.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -3906,7 +5237,7 @@ paths:
                   baseRevision: null
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3940,18 +5271,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -4081,23 +5412,23 @@ paths:
       operationId: fix
       tags:
         - Sessions
-      summary: Take over answers another form changed
+      summary: Accept answers changed in another form
       description: |-
-        A question that stands in two forms is one question: whichever form its author changes it in, the answer is theirs.
-        The other form's session keeps what it was saved with, and shows it as `outdated` with its `current` value.
+        Forms that contain the same question share the author's answer. After a change in one form, the other form's session
+        keeps its saved value and marks it `outdated`, with the `current` value.
 
-        Fix makes one new version in which the answers named here, and no others, are the current ones. `revision` is the
-        `current.revision` the person saw: when the answer has moved on since, the refusal is `StaleBase` with base
-        `answers` and both values. The session is incomplete afterwards; a completed version stays in the history.
+        Fix creates a version that updates only the listed answers. `revision` is the `current.revision` the user saw. If the
+        answer has changed again, the response is `StaleBase` with base `answers` and both values. The session becomes
+        incomplete; a completed version stays in the history.
 
-        | `errors[].code` | what it means |
+        | `errors[].code` | Meaning |
         |---|---|
-        | `notOutdated` | the session holds the current answer already |
-        | `notAnswered` | the session holds no answer at this place |
-        | `takenBack` | the other form took the answer back: withdraw it here too, or save it again |
-        | others | the current answer is not one this session's form takes: change it instead |
+        | `notOutdated` | the session already has the current answer |
+        | `notAnswered` | the session has no answer at this path |
+        | `takenBack` | the answer was withdrawn in the other form: withdraw it here too, or save it again |
+        | others | the current answer is invalid in this form: change it instead |
 
-        The other refusals are those of Save.
+        Other refusals are the same as for Save.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -4121,7 +5452,7 @@ paths:
                   revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4155,18 +5486,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -4328,7 +5659,7 @@ paths:
               name: Aspirin 300 mg
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4365,18 +5696,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -4506,12 +5837,12 @@ paths:
       operationId: upgrade
       tags:
         - Sessions
-      summary: Go to the form's published version
+      summary: Upgrade to the latest form version
       description: |-
-        Makes one new version with the same answers on the published version of the form. `formVersion` is the version the
-        person was shown as the newest: when it is neither that of the session nor the published one the refusal is
-        `StaleBase` with base `formVersion`; when the session is on it already, `alreadyUpgraded`. The session is incomplete
-        afterwards: what the new version asks besides is seen when it is completed. The other refusals are those of Save.
+        Creates a session version with the same answers on the latest published form version, given as `formVersion`. If the
+        session already uses that version, the error is `alreadyUpgraded`; any other version gets `StaleBase` with base
+        `formVersion`. The session becomes incomplete, and Complete checks the new requirements. Other refusals are the same
+        as for Save.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -4533,7 +5864,7 @@ paths:
               formVersion: 2
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4565,18 +5896,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -4708,8 +6039,8 @@ paths:
         - Sessions
       summary: Withdraw from a study's form
       description: |-
-        Frees the caller's place for somebody else. Nothing is deleted: the answers stay in the history, and a later Save
-        goes on from them if a place is free.
+        Frees the caller's reviewer slot. The answers stay in the history, and a later Save continues from them if a slot is
+        free.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -4730,7 +6061,7 @@ paths:
               draft: null
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4762,11 +6093,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -4883,11 +6214,11 @@ paths:
       operationId: releasePlace
       tags:
         - Sessions
-      summary: Free a reviewer's place
+      summary: Free a reviewer's slot
       description: |-
-        For an administrator, when a reviewer has left a study unfinished and others are told `AtCapacity`: the reviewer's
-        session is withdrawn, as if they had done it. Nothing is deleted, what they were typing is kept, and the history says who
-        did it. A completed review leaves the exports with its place, and only its author can bring it back.
+        Withdraws another reviewer's session, for example when abandoned work causes `AtCapacity`. Answers and the draft are
+        preserved, and the history records the administrator. A completed review drops out of exports, and only its author can
+        restore it.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -4907,7 +6238,7 @@ paths:
               baseVersion: d4e5f607-1829-8a3b-84d5-e6f708192a3b
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4939,11 +6270,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -5060,12 +6391,11 @@ paths:
       operationId: recordExposures
       tags:
         - Sessions
-      summary: Tell late what the reviewer was shown
+      summary: Report exposures after saving
       description: |-
-        Revisions of others that the reviewer was shown before `version` of their session was saved, and that its request did
-        not name: another tab showed them, or their event came late. Each is recorded once for the version, however often it
-        is told. Only for versions of one's own session, and revisions of this study. It changes no answer and no version, so
-        it is taken whatever the state of the study and its stages; from then on the version is `informed`.
+        Records other reviewers' revisions that the caller saw before saving `version` but did not list then. Each is recorded
+        once per version. The version must be the caller's, and the revisions must belong to this study. No answer changes, so
+        the request is accepted in any study or stage state. The version becomes `informed`.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -5085,7 +6415,7 @@ paths:
                 - 3a4b5c6d-7e8f-8091-8a1b-2c3d4e5f6071
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5111,7 +6441,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -5172,11 +6502,11 @@ paths:
       operationId: getSession
       tags:
         - Sessions
-      summary: Read one's own session
+      summary: Read your session
       description: |-
-        As it stands, with all answers. An answer that another form of the same author changed since is `outdated` and has
-        what it is now beside it, in `current`; Fix takes that over. Without `current` it was taken back there: withdraw it here
-        too, or save it again. 404 when the caller has not worked on this study's form.
+        Returns all answers. One that the author has since changed in another form is `outdated`, with the new value in
+        `current`; Fix accepts that value. If `current` is absent the answer was withdrawn: withdraw it here too, or save it
+        again. Returns 404 if the caller has no session.
 
         Any role in the project may do this.
       parameters:
@@ -5186,7 +6516,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5272,7 +6602,7 @@ paths:
       operationId: listSessionVersions
       tags:
         - Sessions
-      summary: List the versions of one's session
+      summary: List your session's versions
       description: |-
         Oldest first. 404 when the caller has not worked on this study's form.
 
@@ -5286,7 +6616,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5365,9 +6695,9 @@ paths:
       operationId: getSessionVersion
       tags:
         - Sessions
-      summary: Read one version of one's session
+      summary: Read a version of your session
       description: |-
-        Whole, with all its answers. It never changes; its exposure class may, and is in the list of versions.
+        Returns the immutable version with all answers. Its exposure class can change, and is in the version list.
 
         Any role in the project may do this.
       parameters:
@@ -5378,7 +6708,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5456,10 +6786,10 @@ paths:
       operationId: getSessionChanges
       tags:
         - Sessions
-      summary: Read what one version of one's session changed
+      summary: Read the changes in a version of your session
       description: |-
-        Against the version it was made from, place by place: what was there before, what is there after. An answer that was
-        taken back has no `after`, a first one no `before`. It never changes.
+        Compares each answer with the base version. A withdrawn answer has no `after`, and a new one has no `before`. The
+        result is immutable.
 
         Any role in the project may do this.
       parameters:
@@ -5470,7 +6800,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5549,8 +6879,7 @@ paths:
         - Sessions
       summary: Read any session
       description: |-
-        One's own, or another reviewer's for who may see others (`admin`, `reconciler`); the ids are in the study's history.
-        404 for everybody else, as for a session that is not there.
+        Available to the author, `admin` and `reconciler`; others get 404. Session ids are in the study's history.
 
         Any role in the project may do this.
       parameters:
@@ -5559,7 +6888,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5647,7 +6976,7 @@ paths:
         - Sessions
       summary: List the versions of any session
       description: |-
-        Oldest first; for whom as in reading the session.
+        Oldest first. Requires access to the session.
 
         Any role in the project may do this.
       parameters:
@@ -5658,7 +6987,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5739,7 +7068,7 @@ paths:
         - Sessions
       summary: Read one version of any session
       description: |-
-        Whole, with all its answers; for whom as in reading the session. It never changes.
+        Returns the immutable version with all answers. Requires access to the session.
 
         Any role in the project may do this.
       parameters:
@@ -5749,7 +7078,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5829,7 +7158,7 @@ paths:
         - Sessions
       summary: Read what one version of any session changed
       description: |-
-        Place by place; for whom as in reading the session. It never changes.
+        Compares each answer with the base version. The result is immutable. Requires access to the session.
 
         Any role in the project may do this.
       parameters:
@@ -5839,7 +7168,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5916,10 +7245,10 @@ paths:
       operationId: getStudyHistory
       tags:
         - Studies
-      summary: Read who did what on a study
+      summary: Read a study's history
       description: |-
-        Newest first: every version of a session, and what was done to drafts besides typing. A reviewer sees what was done to
-        their own sessions, an administrator or reconciler to all. What a version changed is in its `changes`.
+        Session versions and draft events, newest first. Reviewers see their own sessions; administrators and reconcilers see
+        all. A version's `changes` resource has the details.
 
         Any role in the project may do this.
       parameters:
@@ -5930,7 +7259,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6012,11 +7341,11 @@ paths:
       operationId: getDraft
       tags:
         - Drafts
-      summary: Read one's own draft
+      summary: Read your draft
       description: |-
-        What is typed and not saved yet, and which tab writes it. Its `ETag` is the content's, and what `If-Match` of an
-        autosave names: a lease or a copy never moves it, so a 304 says nothing of who holds the draft by now. 404 before
-        the first autosave; `content` is null while nothing is typed.
+        Returns the unsaved changes and the tab that holds the lease. Use the `ETag` in an autosave's `If-Match`. It covers
+        only the content, so the holder may have changed despite a 304. Returns 404 before the first autosave; `content` is
+        null for an empty draft.
 
         Needs the role `reviewer`.
       parameters:
@@ -6026,7 +7355,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6108,16 +7437,16 @@ paths:
         - Drafts
       summary: Autosave, whole
       description: |-
-        The content as it is now: all that changed since `baseVersion`, one entry a place. The first one carries
-        `If-None-Match: *` and makes the session; later ones `If-Match` with the etag of the answer before. No
-        `Idempotency-Key`: `holder` (an id the tab makes up and keeps) and `writeSeq` (1, 2, 3, …) say which write it is.
+        Replaces the draft with all changes since `baseVersion`, one entry per answer path. The first write sends
+        `If-None-Match: *` and creates the session; later ones send the last etag in `If-Match`. There is no
+        `Idempotency-Key`: `holder` (the tab's id) and `writeSeq` (1, 2, 3, …) identify the write.
 
-        An answer did not arrive? Send **the same write again**: it succeeds without a second effect and tells the current
-        etag. What comes too late is refused and kept beside the draft as a copy, checked in this order: another tab holds
-        the draft (`DraftLeaseHeld`); the session has a newer version (`StaleAutosave`); the sequence was used for
-        something else (`StaleBase`, `draftSequence`); the content has changed since (`PreconditionFailed`).
+        If the response is lost, send **the same write again**. It takes effect once and returns the current etag. A
+        conflicting write is refused and stored as a conflict copy. The checks, in order: another tab holds the lease
+        (`DraftLeaseHeld`); the session has a newer version (`StaleAutosave`); the sequence number was used for other content
+        (`StaleBase`, `draftSequence`); the content has changed (`PreconditionFailed`).
 
-        The content is not judged: half a number is worth keeping. It may be as large as one Save can carry.
+        Values are not validated, so partial input is preserved. The size limit is that of one Save.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -6146,7 +7475,7 @@ paths:
                 withdrawn: []
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6175,13 +7504,13 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `StaleAutosave`: The session has moved on.
+            - `StaleAutosave`: The session has a newer version.
             - `ValidationFailed`: Some answers need attention.
           headers:
             X-Request-Id:
@@ -6250,11 +7579,11 @@ paths:
       operationId: patchDraft
       tags:
         - Drafts
-      summary: Autosave, what changed
+      summary: Autosave incremental changes
       description: |-
-        Laid over the stored content: `answers` and `withdrawn` replace what is there of their places, `reverted` takes
-        places out, so that the saved answer stands again. `writeSeq` must be the stored one plus one; otherwise the answer
-        is `StaleBase`, `draftSequence`: send the whole content with PUT.
+        Merges into the draft: `answers` and `withdrawn` replace the entries at their paths, and `reverted` removes entries so
+        that the saved answers apply. `writeSeq` must be the stored value plus one. Otherwise the response is `StaleBase`,
+        `draftSequence`; send the full content with PUT.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -6282,7 +7611,7 @@ paths:
               reverted: []
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6311,13 +7640,13 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `StaleAutosave`: The session has moved on.
+            - `StaleAutosave`: The session has a newer version.
             - `ValidationFailed`: Some answers need attention.
           headers:
             X-Request-Id:
@@ -6388,7 +7717,7 @@ paths:
         - Drafts
       summary: Discard the draft
       description: |-
-        Empties it, because the person said so. It is noted in the study's history who did it and how much there was.
+        Empties the draft at the user's request. The study's history records the actor and the number of entries.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -6407,7 +7736,7 @@ paths:
               etag: 7
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6437,9 +7766,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -6503,10 +7832,10 @@ paths:
       operationId: renewDraftLease
       tags:
         - Drafts
-      summary: Go on holding the draft
+      summary: Renew the draft lease
       description: |-
-        A heartbeat, about every 30 s while the form is open: the lease lasts 90 s. Another tab's lapsed lease is taken with
-        the current `etag`; without it, take over. Never moves the etag.
+        Send about every 30 s while the form is open; the lease lasts 90 s. Acquiring another tab's expired lease needs the
+        current `etag`, or a takeover. The etag does not change.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -6524,7 +7853,7 @@ paths:
               etag: 7
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6551,9 +7880,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `DraftLeaseHeld`: Being edited in another tab.
@@ -6615,9 +7944,9 @@ paths:
         - Drafts
       summary: Take the draft over
       description: |-
-        Because the person said so in this tab. `leaseGeneration` is the one they saw: if somebody else took it over
-        meanwhile the answer is `StaleBase`, `draftLease`. The other tab's next autosave is `DraftLeaseHeld`, its text is
-        kept as a copy, and it turns read-only. A new holder counts its writes from 1.
+        Moves the lease to this tab at the user's request. If `leaseGeneration` is outdated, the response is `StaleBase`,
+        `draftLease`. The other tab's next autosave gets `DraftLeaseHeld` and is stored as a conflict copy. The new holder
+        starts at `writeSeq` 1.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -6636,7 +7965,7 @@ paths:
               leaseGeneration: 1
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6666,9 +7995,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -6728,10 +8057,10 @@ paths:
       operationId: listDraftCopies
       tags:
         - Drafts
-      summary: List the copies that are kept
+      summary: List conflict copies
       description: |-
-        What could not become the draft: at most eight, and what a Save left out. They are kept until the person adopts or
-        discards them. In the order of their ids.
+        Up to eight refused writes, plus draft content that a Save omitted, ordered by id. They remain until the user adopts
+        or discards them.
 
         Needs the role `reviewer`.
       parameters:
@@ -6743,7 +8072,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6821,7 +8150,7 @@ paths:
         - Drafts
       summary: Read a copy
       description: |-
-        With what is in it. A copy that was adopted or discarded has no content any more.
+        Includes the content, unless the copy was adopted or discarded.
 
         Needs the role `reviewer`.
       parameters:
@@ -6832,7 +8161,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6914,8 +8243,8 @@ paths:
         - Drafts
       summary: Adopt a copy into the draft
       description: |-
-        What the copy says is laid over the draft, which goes on under this tab. Where the draft says something else, the
-        draft as it was is kept as a copy in its turn: `copyId`.
+        Merges the copy into the draft, with this tab as holder. If that replaces different values, the previous draft becomes
+        a new copy (`copyId`).
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -6935,7 +8264,7 @@ paths:
               etag: 7
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -6965,9 +8294,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -7033,7 +8362,7 @@ paths:
         - Drafts
       summary: Discard a copy
       description: |-
-        Because the person said so. It is noted in the study's history.
+        Discards the copy and records that in the study's history.
 
         Needs the role `reviewer`.
       parameters:
@@ -7044,7 +8373,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7075,7 +8404,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -7133,7 +8462,7 @@ paths:
         - Drafts
       summary: See who holds a draft
       description: |-
-        Of anybody's session, for an administrator. Never what is in it.
+        Shows an administrator the lease of any session's draft, without the content.
 
         Needs the role `admin`.
       parameters:
@@ -7142,7 +8471,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7219,8 +8548,8 @@ paths:
         - Drafts
       summary: Release a draft
       description: |-
-        For an administrator: nobody holds it any more, so that its author can go on in another tab. What is typed stays.
-        Noted in the study's history.
+        Clears the lease so that the author can continue in another tab. The content is unchanged. Recorded in the study's
+        history.
 
         Needs the role `admin`.
       parameters:
@@ -7229,7 +8558,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7260,7 +8589,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -7336,7 +8665,7 @@ paths:
               pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7371,7 +8700,7 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -7448,7 +8777,7 @@ paths:
               pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7484,12 +8813,12 @@ paths:
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -7587,7 +8916,7 @@ paths:
               pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7619,7 +8948,7 @@ paths:
           description: |-
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
           headers:
@@ -7696,7 +9025,7 @@ paths:
               pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7722,7 +9051,7 @@ paths:
           description: |-
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -7795,7 +9124,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7821,7 +9150,7 @@ paths:
           description: |-
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -7901,7 +9230,7 @@ paths:
               reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7927,7 +9256,7 @@ paths:
           description: |-
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -8001,7 +9330,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8094,7 +9423,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8190,7 +9519,7 @@ paths:
               count: 1
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8217,11 +9546,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -8308,7 +9637,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8407,7 +9736,7 @@ paths:
                     label: Wrong design
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8433,7 +9762,8 @@ paths:
         "409":
           description: |-
             - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -8448,6 +9778,7 @@ paths:
               schema:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -8457,6 +9788,7 @@ paths:
                   propertyName: outcome
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -8477,6 +9809,7 @@ paths:
       x-max-bytes: 1048576
       x-outcomes:
         - RetryableConflict
+        - Locked
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -8505,7 +9838,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8595,7 +9928,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8698,7 +10031,7 @@ paths:
                     label: Wrong design
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8723,10 +10056,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -8742,6 +10076,7 @@ paths:
                 oneOf:
                   - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
@@ -8753,6 +10088,7 @@ paths:
                   mapping:
                     StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
@@ -8775,6 +10111,7 @@ paths:
       x-outcomes:
         - StaleBase
         - RetryableConflict
+        - Locked
         - Fenced
         - OutcomeUnknown
         - Refused
@@ -8795,7 +10132,8 @@ paths:
         - Screening
       summary: Publish a profile
       description: |-
-        Makes the draft the profile's first version.
+        Makes the draft the profile's next version. After the first, `policy.completed` says whether earlier votes still count,
+        and the operation `operationId` re-evaluates the outcomes.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -8812,7 +10150,7 @@ paths:
               baseVersion: 1
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8823,12 +10161,13 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/RecordReceipt"
+                $ref: "#/components/schemas/ProfilePublicationReceipt"
               example:
                 commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
                 stamp: "117203451199488004"
                 id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
                 version: 2
+                publishedVersion: 1
         "400":
           $ref: "#/components/responses/Malformed"
         "401":
@@ -8837,13 +10176,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `PreviewDigestChanged`: The impact has changed.
+            - `ValidationFailed`: Some answers need attention.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8855,21 +10199,31 @@ paths:
                 oneOf:
                   - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/PreviewDigestChanged"
+                  - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
                   propertyName: outcome
                   mapping:
                     StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
                     Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8886,11 +10240,16 @@ paths:
       x-outcomes:
         - StaleBase
         - RetryableConflict
+        - Locked
         - Fenced
         - OutcomeUnknown
         - Refused
+        - PublicationInProgress
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - StageCompleted
+        - PreviewDigestChanged
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -8915,7 +10274,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9014,7 +10373,7 @@ paths:
               reason: design
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9039,16 +10398,16 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -9202,7 +10561,7 @@ paths:
                 decision: include
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9228,18 +10587,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `PublicationInProgress`: A publication is running.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No place left.
+            - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
@@ -9394,7 +10753,7 @@ paths:
                 - 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
       responses:
         "200":
-          description: It took effect; the receipt.
+          description: The receipt of the committed command.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9419,11 +10778,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - `StaleBase`: Something you built on has changed.
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: Checking whether it landed.
+            - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
@@ -9549,7 +10908,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9639,7 +10998,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9738,7 +11097,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: What is there.
+          description: The resource.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9816,6 +11175,5161 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/forms/{form}/tasks:
+    get:
+      operationId: listTasks
+      tags:
+        - Reconciliation
+      summary: List a form's open tasks
+      description: |-
+        In the order in which NextTask offers them.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskPage"
+              example:
+                items:
+                  - studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    state: open
+                    generation: 1
+                    claim:
+                      editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                      leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                    goldId: null
+                    versionId: null
+                    openQueries: 0
+                    reviewRequested: false
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListTasks
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/tasks:
+    get:
+      operationId: listOwnTasks
+      tags:
+        - Reconciliation
+      summary: List my tasks
+      description: |-
+        Unfinished tasks that are assigned to the caller or claimed by them.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskPage"
+              example:
+                items:
+                  - studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    state: open
+                    generation: 1
+                    claim:
+                      editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                      leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                    goldId: null
+                    versionId: null
+                    openQueries: 0
+                    reviewRequested: false
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListOwnTasks
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/tasks/next:
+    post:
+      operationId: nextTask
+      tags:
+        - Reconciliation
+      summary: Start the next task
+      description: |-
+        As StartTask, on the caller's own open task or else a free one. Skips tasks that await a review.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 1
+                  claim:
+                    editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                  goldId: null
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: NextTask
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/start:
+    post:
+      operationId: startTask
+      tags:
+        - Reconciliation
+      summary: Take or renew a task's editor claim
+      description: |-
+        A new claim pins the current candidates and raises the generation. The lease lasts 15 minutes.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditorClaimRequest"
+            example: {}
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 1
+                  claim:
+                    editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                  goldId: null
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StartTask
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/release:
+    post:
+      operationId: releaseTask
+      tags:
+        - Reconciliation
+      summary: Release a task
+      description: |-
+        Ends the claim and the assignment. Saved work and drafts stay. For the holder or an administrator.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReleaseTaskRequest"
+            example:
+              generation: 1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 2
+                  goldId: null
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseTask
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/assign:
+    post:
+      operationId: assignTask
+      tags:
+        - Reconciliation
+      summary: Assign a task
+      description: |-
+        The assignment expires, after one warning, unless the assignee autosaves or saves.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AssignTaskRequest"
+            example:
+              assigneeId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 1
+                  assignment:
+                    assigneeId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    expiresAt: 2026-03-08T09:00:00.000Z
+                  goldId: null
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: AssignTask
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task:
+    get:
+      operationId: getComparison
+      tags:
+        - Reconciliation
+      summary: Compare a task's candidates
+      description: |-
+        The editor sees the pinned candidates, others the current ones. Applies the pairs of the caller's draft, or else of the last Save.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ComparisonView"
+              example:
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 1
+                  claim:
+                    editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                  goldId: null
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: false
+                inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                inputsChanged: false
+                formVersion: 1
+                candidates: 2
+                rows:
+                  - question: participants
+                    agreed: false
+                    values:
+                      - candidate: A
+                        value: 120
+                      - candidate: B
+                        value: 102
+                draftEtag: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetComparison
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - FormVersionNotRenderable
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/draft:
+    put:
+      operationId: putReconciliationDraft
+      tags:
+        - Reconciliation
+      summary: Autosave my resolution
+      description: |-
+        Stored without validation, even after the claim is lost. Safe to repeat.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReconciliationDraftRequest"
+            example:
+              generation: 1
+              draftEtag: 0
+              baseVersion: null
+              resolution:
+                answers:
+                  - question: participants
+                    value: 120
+                    baseRevision: null
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReconciliationDraftReceipt"
+              example:
+                draftEtag: 1
+                claimHeld: true
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PutReconciliationDraft
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/save:
+    post:
+      operationId: saveReconciliation
+      tags:
+        - Reconciliation
+      summary: Save a resolution
+      description: |-
+        Appends a version and empties the caller's draft. Differences may remain.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReconcileRequest"
+            example:
+              generation: 1
+              inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+              baseGold: null
+              baseVersion: null
+              resolution:
+                answers:
+                  - question: participants
+                    value: 120
+                    baseRevision: null
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 1
+                  claim:
+                    editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                  goldId: null
+                  versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SaveReconciliation
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/complete:
+    post:
+      operationId: completeReconciliation
+      tags:
+        - Reconciliation
+      summary: Publish gold
+      description: |-
+        Saves the resolution, validates the whole result, publishes it and ends the claim.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReconcileRequest"
+            example:
+              generation: 1
+              inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+              baseGold: null
+              baseVersion: null
+              resolution:
+                answers:
+                  - question: participants
+                    value: 120
+                    baseRevision: null
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: reconciled
+                  generation: 2
+                  goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CompleteReconciliation
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/tasks/approve:
+    post:
+      operationId: approveUnanimous
+      tags:
+        - Reconciliation
+      summary: Approve studies without differences
+      description: |-
+        Publishes gold for open tasks that nobody works on and whose candidates all agree. Counts are in the operation's `result.approval`.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ApproveUnanimousRequest"
+            example:
+              dryRun: false
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: goldApproval
+                status: running
+                phase: sweeping
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ApproveUnanimous
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/gold:
+    get:
+      operationId: getGold
+      tags:
+        - Reconciliation
+      summary: Read a study's gold
+      description: |-
+        For administrators, reconcilers, query reviewers, and reviewers who have completed this form on this study.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - name: goldId
+          in: query
+          description: An earlier snapshot. The default is the current one.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GoldView"
+              example:
+                goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                previousId: null
+                formVersion: 1
+                publishedBy: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                publishedAt: 2026-03-01T09:10:00.000Z
+                completedAnyway: false
+                outdated: false
+                openQueries: 0
+                answers:
+                  - question: participants
+                    value: 120
+                    revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    origin: reconciled
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetGold
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/task/request-review:
+    post:
+      operationId: requestReview
+      tags:
+        - Reconciliation
+      summary: Request a review
+      description: |-
+        Admits one more reviewer beyond the form's capacity, or asks a candidate's author to look again. Replaces an earlier request.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RequestReviewRequest"
+            example:
+              generation: 1
+              candidate: B
+              message: Please check table 2.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 1
+                  claim:
+                    editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    leaseExpiresAt: 2026-03-01T09:15:00.000Z
+                  goldId: null
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: true
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RequestReview
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/requested-reviews:
+    get:
+      operationId: listRequestedReviews
+      tags:
+        - Reconciliation
+      summary: List the reviews requested of me
+      description: |-
+        A request ends when the reviewer completes or withdraws, or gold is published.
+
+        Needs the role `reviewer`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RequestedReviewPage"
+              example:
+                items:
+                  - studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    message: Please check table 2.
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListRequestedReviews
+      x-capability: extract
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/queries:
+    post:
+      operationId: raiseQuery
+      tags:
+        - Reconciliation
+      summary: Query a gold answer
+      description: |-
+        For anybody who may read that gold. A superseded revision is StaleBase.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RaiseQueryRequest"
+            example:
+              revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+              message: Table 2 says 118.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/QueryReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                query:
+                  id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  target:
+                    question: participants
+                    value: 120
+                    revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    origin: reconciled
+                  state: open
+                  message: Table 2 says 118.
+                  generation: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RaiseQuery
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/queries:
+    get:
+      operationId: listQueries
+      tags:
+        - Reconciliation
+      summary: List a form's queries
+      description: |-
+        Oldest first. Those who cannot resolve queries see their own.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - name: queryState
+          in: query
+          description: Only queries in this state. The default is `open`.
+          schema:
+            type: string
+            enum:
+              - open
+              - accepted
+              - rejected
+              - addressed
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/QueryPage"
+              example:
+                items:
+                  - id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    target:
+                      question: participants
+                      value: 120
+                      revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                      origin: reconciled
+                    state: open
+                    message: Table 2 says 118.
+                    generation: 0
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListQueries
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/queries/{concern}/claim:
+    post:
+      operationId: claimQuery
+      tags:
+        - Reconciliation
+      summary: Take or renew a query's editor claim
+      description: |-
+        The lease lasts 15 minutes.
+
+        Needs the role `admin`, `reconciler` or `queryReviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Concern"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditorClaimRequest"
+            example: {}
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/QueryReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                query:
+                  id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  target:
+                    question: participants
+                    value: 120
+                    revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    origin: reconciled
+                  state: open
+                  message: Table 2 says 118.
+                  generation: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `AlreadyDecided`: Already decided.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/AlreadyDecided"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ClaimQuery
+      x-capability: resolveQueries
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - AlreadyDecided
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/queries/{concern}/resolve:
+    post:
+      operationId: resolveQuery
+      tags:
+        - Reconciliation
+      summary: Resolve a query
+      description: |-
+        Accepting it reopens the task, so that a reconciler can publish a correction.
+
+        Needs the role `admin`, `reconciler` or `queryReviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Concern"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ResolveQueryRequest"
+            example:
+              generation: 1
+              accept: true
+              reply: Agreed.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/QueryReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                query:
+                  id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  target:
+                    question: participants
+                    value: 120
+                    revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    origin: reconciled
+                  state: accepted
+                  message: Table 2 says 118.
+                  generation: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `TaskHeld`: Held by somebody else.
+            - `StepLocked`: Not open yet.
+            - `StageCompleted`: The stage is completed.
+            - `AlreadyDecided`: Already decided.
+            - `ValidationFailed`: Some answers need attention.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/TaskHeld"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/AlreadyDecided"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    TaskHeld: "#/components/schemas/TaskHeld"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ResolveQuery
+      x-capability: resolveQueries
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - TaskHeld
+        - StepLocked
+        - StageCompleted
+        - AlreadyDecided
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/previews:
+    post:
+      operationId: previewForm
+      tags:
+        - Forms
+      summary: Preview a form's publication
+      description: |-
+        Counts the sessions and drafts that a publication would affect. The operation's `result` has `impact` and
+        `sharedQuestions`, and the `baseVersion` and `previewDigest` to publish with. Reviewers are not interrupted.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: publicationPreview
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewForm
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/previews:
+    post:
+      operationId: previewProfile
+      tags:
+        - Forms
+      summary: Preview a profile's publication
+      description: |-
+        As for a form. `result.impact.completed` counts the votes.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: publicationPreview
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewProfile
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/policy:
+    post:
+      operationId: reviseFormPolicy
+      tags:
+        - Forms
+      summary: Revise a form publication's policy
+      description: |-
+        Replaces the policy of one published version and re-evaluates the studies, also while that publication is still
+        running.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RevisePolicyRequest"
+            example:
+              publishedVersion: 2
+              baseGeneration: 1
+              policy:
+                completed: keepCounted
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReviseFormPolicy
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/policy:
+    post:
+      operationId: reviseProfilePolicy
+      tags:
+        - Forms
+      summary: Revise a profile publication's policy
+      description: |-
+        As for a form. Votes that do not count are kept, and count again under a more lenient policy.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RevisePolicyRequest"
+            example:
+              publishedVersion: 2
+              baseGeneration: 1
+              policy:
+                completed: keepCounted
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReviseProfilePolicy
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/name:
+    post:
+      operationId: renameProject
+      tags:
+        - Projects
+      summary: Rename a project
+      description: |-
+        Also in its members' project lists.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Stroke review
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameProject
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/name:
+    post:
+      operationId: renameForm
+      tags:
+        - Forms
+      summary: Rename a form
+      description: |-
+        Its published versions do not change.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Outcomes
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameForm
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/name:
+    post:
+      operationId: renameStage
+      tags:
+        - Stages
+      summary: Rename a stage
+      description: |-
+        Its settings do not change.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Full text
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameStage
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/fences:
+    get:
+      operationId: listFences
+      tags:
+        - Stages
+      summary: List the fences
+      description: |-
+        The forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FenceList"
+              example:
+                items:
+                  - scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    kind: stageCompletion
+                    operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    expiresAt: 2026-03-01T09:40:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListFences
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/fences/release:
+    post:
+      operationId: releaseFence
+      tags:
+        - Stages
+      summary: Release a fence
+      description: |-
+        For a fence whose operation is stuck. A stage completion is cancelled; a publication or settings change stays in
+        force. The release is recorded in the audit trail.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReleaseFenceRequest"
+            example:
+              scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+              reason: The operation is stuck.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseFence
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/definition-events:
+    get:
+      operationId: listDefinitionEvents
+      tags:
+        - Stages
+      summary: Read the audit trail of definitions
+      description: |-
+        Publications after the first, policy revisions, settings changes, stage completions and reopenings, and released or
+        expired fences. Newest first.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DefinitionEventPage"
+              example:
+                items:
+                  - kind: completed
+                    scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    at: 2026-03-01T09:40:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListDefinitionEvents
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/change-requests:
+    post:
+      operationId: requestChange
+      tags:
+        - Stages
+      summary: Request a change to a completed stage
+      description: |-
+        Send the body that was refused with `StageCompleted` as one member of `change`. It is checked as that command would
+        check it, with the caller's roles, and stored. Nothing else changes, and the draft is kept.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RequestChangeRequest"
+            example:
+              studyId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+              reason: I read the wrong paper.
+              change:
+                withdraw:
+                  stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  baseVersion: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                  draft: null
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+            - `DraftLeaseHeld`: Being edited in another tab.
+            - `AtCapacity`: No reviewer slot is free.
+            - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/DraftLeaseHeld"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RequestChange
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - DraftLeaseHeld
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: listChangeRequests
+      tags:
+        - Stages
+      summary: List a stage's change requests
+      description: |-
+        Newest first. Administrators see all of them, other members their own.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChangeRequestPage"
+              example:
+                items:
+                  - id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    studyId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                    command: Withdraw
+                    state: open
+                    reason: I read the wrong paper.
+                    requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    requestedAt: 2026-03-01T09:40:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListChangeRequests
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/change-requests/{change}:
+    get:
+      operationId: getChangeRequest
+      tags:
+        - Stages
+      summary: Read a change request
+      description: |-
+        With the requested change. For its requester and for administrators.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Change"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChangeRequestDetails"
+              example:
+                request:
+                  id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  studyId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                  command: Withdraw
+                  state: open
+                  reason: I read the wrong paper.
+                  requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                  requestedAt: 2026-03-01T09:40:00.000Z
+                change:
+                  withdraw:
+                    stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    baseVersion: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    draft: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetChangeRequest
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/change-requests/{change}/approve:
+    post:
+      operationId: approveChange
+      tags:
+        - Stages
+      summary: Approve a change request
+      description: |-
+        Checks the change again and commits it as the requester's, together with the decision. If the change is refused, for
+        example with `StaleBase`, the request stays open. The stage stays completed.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Change"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DecideChangeRequest"
+            example: {}
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `FormVersionNotRenderable`: This form version cannot be shown.
+            - `DraftLeaseHeld`: Being edited in another tab.
+            - `AtCapacity`: No reviewer slot is free.
+            - `EnoughReviewers`: Enough reviewers.
+            - `StepLocked`: Not open yet.
+            - `AlreadyDecided`: Already decided.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/DraftLeaseHeld"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/AlreadyDecided"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ApproveChange
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - DraftLeaseHeld
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - AlreadyDecided
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/change-requests/{change}/reject:
+    post:
+      operationId: rejectChange
+      tags:
+        - Stages
+      summary: Reject a change request
+      description: |-
+        By an administrator, or by the requester to withdraw it.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Change"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DecideChangeRequest"
+            example:
+              comment: The paper is the right one.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `AlreadyDecided`: Already decided.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/AlreadyDecided"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RejectChange
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - AlreadyDecided
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/progress:
+    get:
+      operationId: getProgress
+      tags:
+        - Progress and notices
+      summary: Get a stage's progress
+      description: |-
+        Totals by state and outcome, and per reviewer. When `complete` is true they include every command that has
+        returned. Administrators get every reviewer's row; others get their own.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StageProgress"
+              example:
+                complete: true
+                studies: 120
+                screening: null
+                extraction:
+                  untouched: 80
+                  inProgress: 10
+                  ready: 30
+                reviewers: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProgress
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/progress/rebuild:
+    post:
+      operationId: rebuildProgress
+      tags:
+        - Progress and notices
+      summary: Recount a stage's progress
+      description: |-
+        Discards the stored totals. They are recounted in the background while work continues.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RebuildProgress
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/inbox:
+    get:
+      operationId: listInbox
+      tags:
+        - Progress and notices
+      summary: List your notices
+      description: |-
+        The caller's notices in this project, newest first, with the unread count.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - name: unread
+          in: query
+          description: Only notices that are not marked as read.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/InboxPage"
+              example:
+                items:
+                  - id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    kind: stageCompleted
+                    message: A stage was completed
+                    subjectId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    studyId: null
+                    at: 2026-03-01T09:00:00.000Z
+                    read: false
+                    resolved: false
+                next: null
+                unread: 1
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListInbox
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/inbox/read:
+    post:
+      operationId: markRead
+      tags:
+        - Progress and notices
+      summary: Mark notices as read
+      description: |-
+        Ids that are not the caller's unread notices are ignored, so the request is safe to repeat.
+
+        Any role in the project may do this. The body has at most 64 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MarkReadRequest"
+            example:
+              ids:
+                - 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MarkReadReceipt"
+              example:
+                marked: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: MarkRead
+      x-capability: read
+      x-max-bytes: 65536
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/mail:
+    get:
+      operationId: getMailPreference
+      tags:
+        - Progress and notices
+      summary: Get your mail preference
+      description: Whether the caller's notices are also mailed. It applies to all their projects.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailPreference"
+              example:
+                available: true
+                enabled: true
+                address: ada@example.org
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetMailPreference
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    put:
+      operationId: setMailPreference
+      tags:
+        - Progress and notices
+      summary: Turn mail on or off
+      description: |-
+        Turning it on stores the token's `email` claim; repeat that when the address changes. Turning it off deletes the address.
+
+        The body has at most 64 KiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MailPreferenceRequest"
+            example:
+              enabled: false
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailPreference"
+              example:
+                available: true
+                enabled: false
+                address: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetMailPreference
+      x-capability: nothing
+      x-max-bytes: 65536
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/events:
+    get:
+      operationId: streamEvents
+      tags:
+        - Progress and notices
+      summary: Follow changes
+      description: |-
+        Server-sent events that say what to read again: `refetch` (always first), `inbox`, `session`, `presence` and, for
+        administrators, `operation`. The stream ends with the token or the membership. It needs HTTP/1.1.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: study
+          in: query
+          description: The study to send `session` and `presence` events for.
+          schema:
+            type: string
+            format: uuid
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              example: |-
+                event: refetch
+                data: {}
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StreamEvents
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/exports/answers.csv:
     get:
       operationId: exportAnswersCsv
@@ -9823,13 +16337,12 @@ paths:
         - Exports
       summary: Export answers as a table
       description: |-
-        The current version of every completed session on this form, as CSV (RFC 4180, UTF-8): a row for each study and
-        reviewer, one for each unit instance behind it, one for each chosen option of a split question under which
-        something is answered; a column for each question, and one for each option of a multichoice. Columns that are no
-        questions have a `/` in their names. `docs/exports.md` has an example.
+        Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
+        followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
+        column; other columns have a `/` in their names. See `docs/exports.md`.
 
-        Nothing that is exported is left out silently: an answer that ends before it is complete was cut off, by a fault or
-        because the caller may not export any more, and the connection shows it. The same evidence gives the same bytes.
+        If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
+        same bytes.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -9842,10 +16355,16 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9919,17 +16438,23 @@ paths:
         - Exports
       summary: Export answers as lines of JSON
       description: |-
-        The same sessions in the same order, an object a line (`application/x-ndjson`; the schema is a line's): the study,
-        the reviewer, the version, and every answer with its place, its typed value, its notes, its revision and stamp.
+        The sessions of the CSV export, in the same order, one object per line (`application/x-ndjson`; the schema describes a
+        line). Each has the study, reviewer and version, and every answer's path, typed value, notes, revision and stamp.
 
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10017,10 +16542,9 @@ paths:
       operationId: exportSeriesCsv
       tags:
         - Exports
-      summary: Export series, a row a point
+      summary: Export series, one row per point
       description: |-
-        The series among the same answers, long: where it stands, the question, and a point's time, average and error. In
-        `answers.csv` a series is one cell.
+        Series answers in long format: path, question, time, average and error. In `answers.csv` a series is one cell.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -10033,10 +16557,16 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10109,11 +16639,11 @@ paths:
       operationId: exportManifest
       tags:
         - Exports
-      summary: What an export holds
+      summary: Read the export manifest
       description: |-
-        Counts, the digests of the three files' bytes, and what each column means. It walks the same sessions as the files
-        do, so on a large project it takes as long. Its digests are those of the files when nothing was completed or
-        reopened between; of CSV files, with the same `spreadsheet` and `bom`.
+        Counts, the digests of the three files' bytes, and what each column means. It reads the same sessions as an export
+        and takes as long. The digests match exports made with the same `spreadsheet` and `bom`, unless a session was completed
+        or reopened in between.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -10126,10 +16656,16 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10235,10 +16771,16 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10318,10 +16860,16 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10394,7 +16942,7 @@ paths:
         - Exports
       summary: Export references as a table
       description: |-
-        One row for each study: `studyId` and all bibliographic fields. Importing the file restores those fields.
+        One row for each study: `studyId`, all bibliographic fields and `labels`. Importing the file restores fields and labels.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -10409,7 +16957,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10488,7 +17036,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10561,7 +17109,7 @@ paths:
         - Exports
       summary: Export references as RIS
       description: |-
-        One record for each study, with its id in `ID`. Importing the file restores all bibliographic fields.
+        One record for each study, with its id in `ID`. Importing the file restores all bibliographic fields and labels.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -10575,7 +17123,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10647,13 +17195,11 @@ paths:
       operationId: verifyProject
       tags:
         - Exports
-      summary: Verify what is stored
+      summary: Verify stored records
       description: |-
-        Holds the project's stored records against each other, without changing anything: that what points at something
-        points at what is there, that summaries are what the sessions say, that answers are what was written, that stamps
-        rise. An object a line (`application/x-ndjson`; the schema is a line's): each finding, then the summary. At most
-        1,000 findings are shown; `findings` counts them all. An answer without the summary was cut off. Findings hold ids
-        and numbers, and nothing a person typed.
+        Checks references, summaries, answer digests and stamp order without changing anything. Returns one object per line
+        (`application/x-ndjson`; the schema describes a line): up to 1,000 findings, then a summary whose `findings` is the
+        total. A response without the summary is truncated. Findings contain no user text.
 
         Needs the role `admin`.
       parameters:
@@ -10661,7 +17207,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
-          description: "What is there. In pieces: one whose end is missing is not whole."
+          description: The resource. Streamed; discard a truncated response.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -10740,8 +17286,8 @@ paths:
       tags:
         - Service
       security: []
-      summary: Is the process alive?
-      description: For a liveness probe. Says nothing about the store.
+      summary: Liveness probe
+      description: Does not check the store.
       responses:
         "200":
           description: It is.
@@ -10755,8 +17301,8 @@ paths:
       tags:
         - Service
       security: []
-      summary: May it be sent requests?
-      description: For a readiness probe. 503 while the store starts or recovers, and while the process shuts down.
+      summary: Readiness probe
+      description: Returns 503 while the store starts or recovers, and during shutdown.
       responses:
         "200":
           description: It may.
@@ -10772,8 +17318,8 @@ paths:
       tags:
         - Service
       security: []
-      summary: Has it started?
-      description: For a startup probe. 503 until the store was opened.
+      summary: Startup probe
+      description: Returns 503 until the store is open.
       responses:
         "200":
           description: It has.
@@ -10789,7 +17335,7 @@ paths:
       tags:
         - Service
       security: []
-      summary: What does an outcome mean?
+      summary: Read an outcome's documentation
       description: The page of the `type` urn:evidenced:problem:`name`, in Markdown.
       parameters:
         - name: name
@@ -10932,6 +17478,62 @@ components:
             format: uuid
           description: The outcome's `inputs` as the adjudicator saw them.
       additionalProperties: false
+    AdjudicateRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: Settles conflicting votes.
+      required:
+        - decision
+        - profileVersion
+        - inputs
+      properties:
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        subReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Ids of sub-reasons of that reason.
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version whose criteria the person saw.
+        baseDecision:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The adjudication in force, to replace it.
+        inputs:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: The outcome's `inputs` as the adjudicator saw them.
+      additionalProperties: false
     Agreement:
       type: object
       description: How votes become an outcome.
@@ -10992,25 +17594,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: AlreadyDecided
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -11042,8 +17644,8 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStep"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
         value:
           $ref: "#/components/schemas/AnswerValue"
           description: The answer, of the type its question asks for.
@@ -11051,7 +17653,7 @@ components:
           type: string
           maxLength: 80000
           x-max-bytes: 80000
-          description: A remark beside the answer.
+          description: A note on the answer.
         baseRevision:
           type:
             - string
@@ -11078,8 +17680,8 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStepInput"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
         value:
           $ref: "#/components/schemas/AnswerValue"
           description: The answer, of the type its question asks for.
@@ -11089,7 +17691,7 @@ components:
             - "null"
           maxLength: 80000
           x-max-bytes: 80000
-          description: A remark beside the answer.
+          description: A note on the answer.
         baseRevision:
           type:
             - string
@@ -11099,7 +17701,7 @@ components:
       additionalProperties: false
     AnswerChangeView:
       type: object
-      description: What a version did to one place.
+      description: The change to one answer.
       required:
         - question
         - before
@@ -11115,17 +17717,17 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStep"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
         before:
           $ref: "#/components/schemas/AnswerRevisionViewOrNull"
-          description: What was there before it; null when nothing was.
+          description: The previous answer; null if there was none.
         after:
           $ref: "#/components/schemas/AnswerRevisionViewOrNull"
-          description: What is there after it; null when the answer was taken back.
+          description: The new answer; null if it was withdrawn.
     AnswerPlace:
       type: object
-      description: Where an answer stands.
+      description: An answer's question and path.
       required:
         - question
       properties:
@@ -11139,11 +17741,11 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStep"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
     AnswerPlaceInput:
       type: object
-      description: Where an answer stands.
+      description: An answer's question and path.
       required:
         - question
       properties:
@@ -11159,8 +17761,8 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStepInput"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
       additionalProperties: false
     AnswerPoint:
       type: object
@@ -11178,15 +17780,15 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: What was measured.
+          description: The measured average.
         error:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: Of the average, not negative. Left out when it is not known.
+          description: The non-negative error of the average. Omitted if unknown.
     AnswerReceipt:
       type: object
-      description: The revision one changed answer is at now.
+      description: The new revision of a changed answer.
       required:
         - question
         - revision
@@ -11201,15 +17803,15 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStep"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
         revision:
           type: string
           format: uuid
           description: The `baseRevision` of its next change.
     AnswerRevisionView:
       type: object
-      description: What an answer is, or was.
+      description: An answer's value at one revision.
       required:
         - revision
         - value
@@ -11225,12 +17827,12 @@ components:
           type: string
           maxLength: 80000
           x-max-bytes: 80000
-          description: A remark beside the answer.
+          description: A note on the answer.
     AnswerRevisionViewOrNull:
       type:
         - object
         - "null"
-      description: What an answer is, or was.
+      description: An answer's value at one revision.
       required:
         - revision
         - value
@@ -11246,7 +17848,7 @@ components:
           type: string
           maxLength: 80000
           x-max-bytes: 80000
-          description: A remark beside the answer.
+          description: A note on the answer.
     AnswerValue:
       description: "An answer: a string (text, decimal, date, an option, an instance's name), a whole number, true or false, a
         list of options or of unit instances, or a series."
@@ -11288,8 +17890,8 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStep"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
         value:
           $ref: "#/components/schemas/AnswerValue"
           description: The answer, of the type its question asks for.
@@ -11297,24 +17899,94 @@ components:
           type: string
           maxLength: 80000
           x-max-bytes: 80000
-          description: A remark beside the answer.
+          description: A note on the answer.
         revision:
           type: string
           format: uuid
           description: The answer's revision now; the `baseRevision` of its next change.
         outdated:
           type: boolean
-          description: Was the answer changed in another form of the same author since? Left out when not.
+          description: True if the author has since changed the answer in another form. Otherwise omitted.
         current:
           $ref: "#/components/schemas/AnswerRevisionView"
-          description: What the answer is now.
+          description: The current answer.
         copiedFrom:
           type: string
           format: uuid
           description: The revision that DuplicateUnit copied this one from.
+    ApprovalCounts:
+      type: object
+      description: The open tasks that a bulk approval examined.
+      required:
+        - approved
+        - differing
+        - skipped
+      properties:
+        approved:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Published as gold.
+        differing:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Need a reconciler.
+        skipped:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Being worked on, queried, locked, unreadable or in a completed stage.
+    ApproveUnanimousRequest:
+      type: object
+      description: Starts a bulk approval.
+      properties:
+        dryRun:
+          type:
+            - boolean
+            - "null"
+          description: Count without publishing.
+      additionalProperties: false
+    AssignTaskRequest:
+      type: object
+      description: Assigns a task.
+      required:
+        - assigneeId
+      properties:
+        assigneeId:
+          type: string
+          format: uuid
+          description: The reconciler for whom the task is reserved.
+        expiresInMinutes:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 525600
+          description: The default is 7 days.
+      additionalProperties: false
+    Assignment:
+      type: object
+      description: Reserves a task.
+      required:
+        - assigneeId
+      properties:
+        assigneeId:
+          type: string
+          format: uuid
+          description: The reconciler for whom the task is reserved.
+        expiresAt:
+          type: string
+          format: date-time
+          description: Left out once it is started.
+        warnAt:
+          type: string
+          format: date-time
+          description: When the assignee will be warned.
     AtCapacity:
       type: object
-      description: No place left. All places on this study are taken right now. One may become free.
+      description: No reviewer slot is free. All reviewer slots on this study are taken. One may become free.
       required:
         - type
         - title
@@ -11329,25 +18001,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: AtCapacity
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -11358,16 +18030,16 @@ components:
           description: The conflict copy that holds the answers of a Save, unless the draft does.
       examples:
         - type: urn:evidenced:problem:at-capacity
-          title: No place left
+          title: No reviewer slot is free
           status: 409
-          detail: All places on this study are taken. Your draft is kept.
+          detail: All reviewer slots on this study are taken. Your draft is kept.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: AtCapacity
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     AutosaveReceipt:
       type: object
-      description: The draft as it is stored now, and what the next write has to say.
+      description: The draft's state, needed for the next write.
       required:
         - sessionId
         - stamp
@@ -11385,7 +18057,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         etag:
           type: integer
           format: int64
@@ -11407,21 +18079,21 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The draft's last autosave, as its holder counts.
+          description: The sequence number of the holder's last autosave.
         leaseGeneration:
           type: integer
           format: int64
           minimum: 0
-          description: Moves whenever another tab becomes the holder.
+          description: Incremented when the holder changes.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when the holder has it, unless it goes on. Null when nobody has.
+          description: When the lease expires unless renewed. Null if there is no holder.
     BatchReceipt:
       type: object
-      description: What became of the rows.
+      description: The rows' results.
       required:
         - commandId
         - stamp
@@ -11437,7 +18109,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         added:
           type: integer
           format: int64
@@ -11447,7 +18119,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Rows whose study is there already.
+          description: Rows that matched an existing study.
         refused:
           type: integer
           format: int64
@@ -11459,9 +18131,38 @@ components:
           items:
             $ref: "#/components/schemas/RowReceipt"
           description: One entry for each row, in the request's order.
+    Blocker:
+      type: object
+      description: Unfinished work.
+      required:
+        - kind
+      properties:
+        kind:
+          $ref: "#/components/schemas/BlockerKind"
+          description: What it is.
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+    BlockerKind:
+      type: string
+      description: An unsaved `draft`, a live `claim`, an `incomplete` session, one that `needsUpdating`, a screening
+        `conflict`, unfinished `reconciliation`, or an open `changeRequest`.
+      enum:
+        - draft
+        - claim
+        - incomplete
+        - needsUpdating
+        - conflict
+        - changeRequest
+        - reconciliation
     BodyTooLarge:
       type: object
-      description: The body is too large. There is more here than the service takes at once.
+      description: The body is too large. The request is too large.
       required:
         - type
         - title
@@ -11476,25 +18177,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 413
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: BodyTooLarge
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -11503,13 +18204,293 @@ components:
         - type: urn:evidenced:problem:body-too-large
           title: The body is too large
           status: 413
-          detail: The body is larger than this resource takes.
+          detail: The body exceeds this resource's size limit.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: BodyTooLarge
           retryable: false
+    BulkLock:
+      type: object
+      description: An operation's exclusive hold on a study.
+      required:
+        - operationId
+        - since
+      properties:
+        operationId:
+          type: string
+          format: uuid
+          description: The operation.
+        since:
+          type: string
+          format: date-time
+          description: When it started.
+    BulkProblem:
+      type: object
+      description: Why a row prevents its bulk update.
+      required:
+        - row
+        - code
+        - message
+      properties:
+        row:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The row number, as a spreadsheet shows it.
+        column:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: "The column (RIS: the tag) that is wrong."
+        code:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The cause.
+        message:
+          type: string
+          maxLength: 500
+          x-max-bytes: 500
+          description: The cause in a sentence.
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        customId:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The project's own identifier, unique in it.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage in which a reviewer has claimed the study.
+        claimedUntil:
+          type: string
+          format: date-time
+          description: When that claim expires unless it is renewed.
+        lockedBy:
+          type: string
+          format: uuid
+          description: The operation that has locked the study.
+        heldBy:
+          type: string
+          format: uuid
+          description: The study that holds the identifier, or gets it in an earlier row.
+    BulkReleaseRequest:
+      type: object
+      description: The release of a quarantine.
+      required:
+        - reason
+      properties:
+        reason:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: For the audit record.
+      additionalProperties: false
+    BulkReport:
+      type: object
+      description: The summary of a bulk update.
+      required:
+        - changed
+        - unchanged
+        - refused
+        - busy
+        - quarantined
+        - locked
+        - applied
+        - restored
+      properties:
+        fileSha256:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: The digest of the uploaded file.
+        fileBytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its size.
+        ignoredColumns:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Columns that were not read.
+        planDigest:
+          type: string
+          format: uuid
+          description: A digest of the planned results.
+        changed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that the plan changes.
+        unchanged:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that already have the file's values.
+        refused:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Invalid rows.
+        busy:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows whose study is claimed, or locked by another operation.
+        quarantined:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that the rollback could not restore.
+        locked:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that are locked now.
+        applied:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that were written, including those restored later.
+        restored:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that were rolled back.
+        lastAppliedRow:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Changes up to this row were applied.
+        firstRestoredRow:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Applied changes from this row on were rolled back.
+        refusals:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/BulkProblem"
+          description: The first 50 refused or quarantined rows.
+        busyStudies:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/BulkProblem"
+          description: The first 50 busy studies.
+        reason:
+          $ref: "#/components/schemas/BulkStop"
+          description: Why it did not commit.
+        message:
+          type: string
+          maxLength: 500
+          x-max-bytes: 500
+          description: The same in a sentence, with advice.
+        deadline:
+          type: string
+          format: date-time
+          description: It rolls back unless it has committed by then.
+        retainedUntil:
+          type: string
+          format: date-time
+          description: When the row report is deleted and undo stops being possible.
+        expired:
+          type: boolean
+          description: The row report was deleted.
+        releasedBy:
+          type: string
+          format: uuid
+          description: Who released the quarantine.
+        releasedAt:
+          type: string
+          format: date-time
+          description: When they did.
+        releaseReason:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Why they did.
+    BulkResult:
+      type: string
+      description: What the update does, or would do, with a row.
+      enum:
+        - changed
+        - unchanged
+        - refused
+        - busy
+        - quarantined
+    BulkRowPage:
+      type: object
+      description: One page of a row report.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/BulkRowView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    BulkRowView:
+      type: object
+      description: The plan for one study, or a refused row.
+      required:
+        - row
+        - result
+      properties:
+        row:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The first row that names the study.
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        result:
+          $ref: "#/components/schemas/BulkResult"
+          description: What happens to it.
+        changes:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/FieldChangeView"
+          description: The values that differ.
+        problem:
+          $ref: "#/components/schemas/BulkProblem"
+          description: Why it prevents the update.
+    BulkStop:
+      type: string
+      description: Why a bulk update did not commit.
+      enum:
+        - invalidRows
+        - busy
+        - tooManyStudies
+        - otherOperation
+        - interrupted
+        - timeLimit
+        - cancelled
+        - denied
+        - expired
+        - hashMismatch
     Busy:
       type: object
-      description: Too many requests. The service is busy, or this person has asked for too much at once.
+      description: Too many requests. The service is overloaded, or the user has reached a rate limit.
       required:
         - type
         - title
@@ -11524,25 +18505,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 429
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Busy
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -11551,13 +18532,33 @@ components:
         - type: urn:evidenced:problem:busy
           title: Too many requests
           status: 429
-          detail: The service or your share of it is busy; please try again shortly.
+          detail: The service is busy or you have reached your rate limit; please try again shortly.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Busy
           retryable: true
+    CandidateAnswer:
+      type: object
+      description: One candidate's answer.
+      required:
+        - candidate
+        - value
+      properties:
+        candidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: A candidate's label in the comparison, such as `A`.
+        value:
+          $ref: "#/components/schemas/AnswerValue"
+          description: The answer, of the type its question asks for.
+        notes:
+          type: string
+          maxLength: 80000
+          x-max-bytes: 80000
+          description: A note on the answer.
     Capacity:
       type: object
-      description: How many may work on one study with a form.
+      description: Reviewers per study for a form.
       required:
         - target
       properties:
@@ -11566,16 +18567,16 @@ components:
           format: int64
           minimum: 1
           maximum: 100
-          description: How many completed reviewers are wanted.
+          description: The required number of completed reviews.
         cap:
           type: integer
           format: int64
           minimum: 1
           maximum: 100
-          description: Most places at once, claims and unfinished work included. Left out, the target.
+          description: Maximum reviewer slots, including claims and unfinished work. Defaults to the target.
     CapacityInput:
       type: object
-      description: How many may work on one study with a form.
+      description: Reviewers per study for a form.
       required:
         - target
       properties:
@@ -11584,7 +18585,7 @@ components:
           format: int64
           minimum: 1
           maximum: 100
-          description: How many completed reviewers are wanted.
+          description: The required number of completed reviews.
         cap:
           type:
             - integer
@@ -11592,8 +18593,133 @@ components:
           format: int64
           minimum: 1
           maximum: 100
-          description: Most places at once, claims and unfinished work included. Left out, the target.
+          description: Maximum reviewer slots, including claims and unfinished work. Defaults to the target.
       additionalProperties: false
+    CapacityInputOrNull:
+      type:
+        - object
+        - "null"
+      description: Reviewers per study for a form.
+      required:
+        - target
+      properties:
+        target:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 100
+          description: The required number of completed reviews.
+        cap:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 100
+          description: Maximum reviewer slots, including claims and unfinished work. Defaults to the target.
+      additionalProperties: false
+    ChangeRequestDetails:
+      type: object
+      description: A change request with its change.
+      required:
+        - request
+        - change
+      properties:
+        request:
+          $ref: "#/components/schemas/ChangeRequestView"
+          description: Who asked, and the decision.
+        change:
+          $ref: "#/components/schemas/RequestedChange"
+          description: What to do.
+    ChangeRequestPage:
+      type: object
+      description: One page of change requests.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ChangeRequestView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    ChangeRequestView:
+      type: object
+      description: A change request.
+      required:
+        - id
+        - stageId
+        - command
+        - state
+        - reason
+        - requestedBy
+        - requestedAt
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        stageId:
+          type: string
+          format: uuid
+          description: The completed stage.
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        command:
+          type: string
+          maxLength: 60
+          x-max-bytes: 60
+          description: The name of the requested command.
+        state:
+          $ref: "#/components/schemas/ChangeState"
+          description: The decision.
+        reason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Why the change is needed.
+        requestedBy:
+          type: string
+          format: uuid
+          description: The requester's id.
+        requestedAt:
+          type: string
+          format: date-time
+          description: When it was requested.
+        decidedBy:
+          type: string
+          format: uuid
+          description: Who approved or rejected it.
+        decidedAt:
+          type: string
+          format: date-time
+          description: When.
+        comment:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Given with the decision.
+        operationId:
+          type: string
+          format: uuid
+          description: The operation that an approved settings change began.
+    ChangeState:
+      type: string
+      description: Whether and how a change request was decided.
+      enum:
+        - open
+        - approved
+        - rejected
     CitationPage:
       type: object
       description: One page of citations.
@@ -11631,7 +18757,7 @@ components:
           description: Its id.
         result:
           $ref: "#/components/schemas/RowResult"
-          description: What became of the row.
+          description: The row's result.
         importId:
           type:
             - string
@@ -11644,13 +18770,12 @@ components:
             - "null"
           maxLength: 400
           x-max-bytes: 400
-          description: Where the file came from, as who imported it called it.
+          description: The file's source, as given at import.
         place:
           type: integer
           format: int64
           minimum: 0
-          description: "The row, as a person finds it: a table's rows count from 1 with the header, in RIS it is the line the
-            record begins on."
+          description: The row number, counting the header as 1. In RIS, the record's first line.
         record:
           $ref: "#/components/schemas/StudyRow"
           description: The record as it was read, with normalised identifiers.
@@ -11659,7 +18784,7 @@ components:
           maxItems: 50
           items:
             $ref: "#/components/schemas/StudyLabel"
-          description: Columns of the file it came from, carried along unread.
+          description: Columns of the imported file, stored without interpretation.
         filled:
           type: array
           maxItems: 32
@@ -11682,7 +18807,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         claim:
           $ref: "#/components/schemas/ClaimViewOrNull"
           description: "Null: the reviewer holds none."
@@ -11848,7 +18973,7 @@ components:
           description: One past its expiry is listed until it is removed or a draft extends it.
     ClockDrift:
       type: object
-      description: The clock is wrong. The service is not well. Nothing was changed.
+      description: The clock is wrong. A server clock is wrong. Nothing was changed.
       required:
         - type
         - title
@@ -11863,25 +18988,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: ClockDrift
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -11890,13 +19015,13 @@ components:
         - type: urn:evidenced:problem:clock-drift
           title: The clock is wrong
           status: 503
-          detail: This host's clock is too far behind. Nothing was changed; please try again.
+          detail: This host's clock is too far behind or ahead. Nothing was changed; please try again.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: ClockDrift
           retryable: true
     CommandDigestMismatch:
       type: object
-      description: The Idempotency-Key was used before. A fault of the client, not of the person.
+      description: The Idempotency-Key was used before. The client has a bug.
       required:
         - type
         - title
@@ -11911,25 +19036,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: CommandDigestMismatch
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -11943,6 +19068,88 @@ components:
           outcome: CommandDigestMismatch
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    ComparisonRow:
+      type: object
+      description: One question at one path.
+      required:
+        - question
+        - agreed
+        - values
+      properties:
+        question:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question's id.
+        path:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/PathStep"
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
+        agreed:
+          type: boolean
+          description: Every candidate gave the same value.
+        values:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/CandidateAnswer"
+          description: Of the candidates that answered.
+    ComparisonView:
+      type: object
+      description: A task's candidates, without their authors.
+      required:
+        - task
+        - inputEtag
+        - inputsChanged
+        - formVersion
+        - candidates
+        - rows
+        - draftEtag
+      properties:
+        task:
+          $ref: "#/components/schemas/TaskView"
+          description: The task.
+        inputEtag:
+          type: string
+          format: uuid
+          description: Identifies the candidates that the comparison shows.
+        inputsChanged:
+          type: boolean
+          description: The candidates changed after they were pinned. Start again to see them.
+        formVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Which published version of the form, counted from 1.
+        candidates:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many there are.
+        rows:
+          type: array
+          maxItems: 30000
+          items:
+            $ref: "#/components/schemas/ComparisonRow"
+          description: By path, then in the form's order.
+        saved:
+          $ref: "#/components/schemas/Resolution"
+          description: The last saved resolution.
+        draft:
+          $ref: "#/components/schemas/Resolution"
+          description: The caller's autosave.
+        draftBaseVersion:
+          type: string
+          format: uuid
+          description: The version that the draft is based on.
+        draftEtag:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The etag of the caller's draft; 0 before the first.
     CompleteAndDecideRequest:
       type: object
       description: A Complete and a vote in one stage.
@@ -11957,12 +19164,35 @@ components:
           $ref: "#/components/schemas/DecideRequest"
           description: As for Decide.
       additionalProperties: false
+    CompleteStageRequest:
+      type: object
+      description: How to complete it.
+      properties:
+        dryRun:
+          type:
+            - boolean
+            - "null"
+          description: Only report whether it is ready. The stage is not fenced.
+        force:
+          type:
+            - boolean
+            - "null"
+          description: Complete it despite blockers. They are still reported, and claims are released.
+      additionalProperties: false
+    CompletedPolicy:
+      type: string
+      description: "`keepCounted`: it still counts towards the target. `needsUpdating`: it does not count, and its reviewer is
+        asked to update it. `notCounted`: it does not count."
+      enum:
+        - keepCounted
+        - needsUpdating
+        - notCounted
     CopyReason:
       type: string
       description: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the
         draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else
-        (`sequence`), the content had changed (`precondition`), a Save or an adopted copy said nothing of it or
-        something else (`leftOut`)."
+        (`sequence`), the content had changed (`precondition`), a Save or an adopted copy omitted or replaced it
+        (`leftOut`)."
       enum:
         - leaseHeld
         - staleAutosave
@@ -11972,14 +19202,14 @@ components:
         - notAdmitted
     CopyState:
       type: string
-      description: What became of a copy.
+      description: The state of a conflict copy.
       enum:
         - kept
         - adopted
         - discarded
     CorrectStudyRequest:
       type: object
-      description: What is corrected.
+      description: The fields to correct.
       required:
         - metadataVersion
         - set
@@ -11988,10 +19218,10 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The study's `metadataVersion` as the person looked at it.
+          description: The `metadataVersion` the user saw.
         set:
           $ref: "#/components/schemas/StudyRowInput"
-          description: Members to set.
+          description: Fields to set.
         clear:
           type:
             - array
@@ -12001,7 +19231,7 @@ components:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: Names of members to take away.
+          description: Names of fields to remove.
       additionalProperties: false
     CreateFormRequest:
       type: object
@@ -12015,10 +19245,10 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         capacity:
           $ref: "#/components/schemas/CapacityInput"
-          description: How many may work on one study with this form.
+          description: Reviewers per study for this form.
         questions:
           type: array
           maxItems: 5000
@@ -12037,7 +19267,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         definition:
           $ref: "#/components/schemas/ProfileDefinitionInput"
           description: Its first draft.
@@ -12052,7 +19282,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
       additionalProperties: false
     CreateStageRequest:
       type: object
@@ -12064,13 +19294,13 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         formId:
           type:
             - string
             - "null"
           format: uuid
-          description: "The form reviewers fill in here, not published yet. Left out: none."
+          description: "The form reviewers fill in here. Left out: none."
         sessionTimeoutMinutes:
           type:
             - integer
@@ -12078,8 +19308,7 @@ components:
           format: int64
           minimum: 1
           maximum: 10080
-          description: "Kept for a later version, without effect yet: a place is held until its reviewer withdraws or an
-            administrator frees it. 120 unless given."
+          description: "How long a claim lasts without a heartbeat. Default: 120."
         suspendedGraceMinutes:
           type:
             - integer
@@ -12087,7 +19316,7 @@ components:
           format: int64
           minimum: 1
           maximum: 10080
-          description: Kept for a later version, without effect yet. 120 unless given.
+          description: "How long a suspended claim is retained. Default: 120."
         profileId:
           type:
             - string
@@ -12108,9 +19337,78 @@ components:
           minimum: 0
           maximum: 1000
           description: "How many unfinished studies one reviewer may hold in the stage. 0 or left out: no limit."
+        source:
+          $ref: "#/components/schemas/StageSourceOrNull"
+          description: The file's source, as given at import.
+      additionalProperties: false
+    DecideChangeRequest:
+      type: object
+      description: A decision.
+      properties:
+        comment:
+          type:
+            - string
+            - "null"
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Shown to the requester.
       additionalProperties: false
     DecideRequest:
       type: object
+      description: A vote, or a correction of the caller's vote.
+      required:
+        - decision
+        - profileVersion
+      properties:
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: Include or exclude.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the primary exclusion reason.
+        subReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Ids of sub-reasons of that reason.
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version whose criteria the person saw.
+        baseDecision:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The vote it corrects. Left out for the first.
+        dependentStage:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: "At Include, claim this stage's form. Default: the form of the same stage, if any."
+      additionalProperties: false
+    DecideRequestOrNull:
+      type:
+        - object
+        - "null"
       description: A vote, or a correction of the caller's vote.
       required:
         - decision
@@ -12177,7 +19475,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         decisionId:
           type: string
           format: uuid
@@ -12322,6 +19620,84 @@ components:
           type: string
           format: date-time
           description: When it was done.
+    DefinitionEventKind:
+      type: string
+      description: "What happened. `forceCompleted`: the stage was completed despite blockers."
+      enum:
+        - published
+        - policyRevised
+        - settingsPublished
+        - completed
+        - forceCompleted
+        - reopened
+        - fenceReleased
+        - fenceExpired
+    DefinitionEventPage:
+      type: object
+      description: One page of events.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/DefinitionEventView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    DefinitionEventView:
+      type: object
+      description: One entry of the audit trail.
+      required:
+        - kind
+        - scopeId
+        - at
+      properties:
+        kind:
+          $ref: "#/components/schemas/DefinitionEventKind"
+          description: What happened.
+        scopeId:
+          type: string
+          format: uuid
+          description: The form, profile or stage.
+        actorId:
+          type: string
+          format: uuid
+          description: Who did it. Left out for the daemon.
+        at:
+          type: string
+          format: date-time
+          description: When it was done.
+        operationId:
+          type: string
+          format: uuid
+          description: The related operation.
+        seq:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The version of the form, profile or settings.
+        policy:
+          $ref: "#/components/schemas/VersionPolicy"
+          description: "How work on earlier versions counts. Default: it keeps counting."
+        reason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: As its actor gave it.
+        optionMappings:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/OptionMapping"
+          description: Replacements for options that this version removes.
     DefinitionVector:
       type: object
       description: Versions of the definitions something was evaluated under.
@@ -12344,7 +19720,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Which binding of stages to the form.
+          description: The version of the form's stage bindings.
     DraftBaseOrNull:
       type:
         - object
@@ -12368,11 +19744,11 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The draft's last autosave, as its holder counts.
+          description: The sequence number of the holder's last autosave.
       additionalProperties: false
     DraftContent:
       type: object
-      description: What changed against a version, one entry a place.
+      description: Changes to a version, one entry per answer path.
       required:
         - answers
       properties:
@@ -12387,10 +19763,10 @@ components:
           maxItems: 10000
           items:
             $ref: "#/components/schemas/AnswerPlace"
-          description: Answers taken back.
+          description: Withdrawn answers.
     DraftContentInput:
       type: object
-      description: What changed against a version, one entry a place.
+      description: Changes to a version, one entry per answer path.
       required:
         - answers
       properties:
@@ -12407,13 +19783,13 @@ components:
           maxItems: 10000
           items:
             $ref: "#/components/schemas/AnswerPlaceInput"
-          description: Answers taken back.
+          description: Withdrawn answers.
       additionalProperties: false
     DraftContentOrNull:
       type:
         - object
         - "null"
-      description: What changed against a version, one entry a place.
+      description: Changes to a version, one entry per answer path.
       required:
         - answers
       properties:
@@ -12428,7 +19804,7 @@ components:
           maxItems: 10000
           items:
             $ref: "#/components/schemas/AnswerPlace"
-          description: Answers taken back.
+          description: Withdrawn answers.
     DraftCopyPage:
       type: object
       description: A page of copies.
@@ -12451,7 +19827,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     DraftCopyView:
       type: object
-      description: Something typed that could not become the draft.
+      description: "A conflict copy: content that could not be applied to the draft."
       required:
         - id
         - state
@@ -12468,7 +19844,7 @@ components:
           description: Its id.
         state:
           $ref: "#/components/schemas/CopyState"
-          description: Whether it still waits.
+          description: Whether the copy has been resolved.
         reason:
           $ref: "#/components/schemas/CopyReason"
           description: Why.
@@ -12495,18 +19871,17 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Places it says something of.
+          description: The number of entries.
         keptAt:
           type: string
           format: date-time
-          description: When it was kept.
+          description: When the copy was stored.
         content:
           $ref: "#/components/schemas/DraftContent"
-          description: What was typed since the base version.
+          description: Changes since the base version.
     DraftEventKind:
       type: string
-      description: "What was done to a draft besides typing: taken over by another tab, emptied, released by an administrator;
-        a kept copy adopted or thrown away."
+      description: An action on a draft (takeover, discard, release by an administrator) or on a conflict copy (adopt, discard).
       enum:
         - takenOver
         - discarded
@@ -12515,7 +19890,8 @@ components:
         - copyDiscarded
     DraftLeaseHeld:
       type: object
-      description: Being edited in another tab. The same person has this open in another tab. What was typed here is kept beside it.
+      description: Being edited in another tab. The user has this draft open in another tab. The changes are stored as a
+        conflict copy.
       required:
         - type
         - title
@@ -12536,25 +19912,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: DraftLeaseHeld
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -12564,11 +19940,11 @@ components:
             - string
             - "null"
           format: uuid
-          description: "Where what was sent is kept. Null: nothing was kept; the client has it."
+          description: The conflict copy that stores the request's content. If null, the client must keep the content.
         etag:
           type: integer
           format: int64
-          description: Of the draft's content as it is.
+          description: The draft's current etag.
         writeSeq:
           type: integer
           format: int64
@@ -12582,13 +19958,13 @@ components:
         leaseGeneration:
           type: integer
           format: int64
-          description: As it is; what TakeOverDraft names.
+          description: The current lease generation, for TakeOverDraft.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when it is held.
+          description: When the lease expires.
       examples:
         - type: urn:evidenced:problem:draft-lease-held
           title: Being edited in another tab
@@ -12606,7 +19982,7 @@ components:
           leaseExpiresAt: 2026-03-01T10:01:30.000Z
     DraftLeaseRequest:
       type: object
-      description: Which tab goes on.
+      description: The tab that renews the lease.
       required:
         - holder
         - etag
@@ -12621,11 +19997,11 @@ components:
             - "null"
           format: int64
           minimum: 1
-          description: Of the content this tab knows. Null when it holds the draft anyway.
+          description: The last etag this tab saw. May be null for the current holder.
       additionalProperties: false
     DraftLeaseView:
       type: object
-      description: That a draft is there, and who holds it.
+      description: A draft's lease.
       required:
         - sessionId
         - authorId
@@ -12644,7 +20020,7 @@ components:
         authorId:
           type: string
           format: uuid
-          description: Whose it is.
+          description: The author's id.
         studyId:
           type: string
           format: uuid
@@ -12657,7 +20033,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Places it says something of.
+          description: The number of entries.
         holder:
           type:
             - string
@@ -12668,13 +20044,13 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Moves whenever another tab becomes the holder.
+          description: Incremented when the holder changes.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when the holder has it, unless it goes on. Null when nobody has.
+          description: When the lease expires unless renewed. Null if there is no holder.
         lastActivityAt:
           type:
             - string
@@ -12706,7 +20082,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         etag:
           type: integer
           format: int64
@@ -12728,25 +20104,25 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The draft's last autosave, as its holder counts.
+          description: The sequence number of the holder's last autosave.
         leaseGeneration:
           type: integer
           format: int64
           minimum: 0
-          description: Moves whenever another tab becomes the holder.
+          description: Incremented when the holder changes.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when the holder has it, unless it goes on. Null when nobody has.
+          description: When the lease expires unless renewed. Null if there is no holder.
         copyId:
           type: string
           format: uuid
-          description: A copy that was kept because of this, or that it settled.
+          description: The conflict copy that this request created or resolved.
     DraftView:
       type: object
-      description: What is typed and not saved yet.
+      description: A session's unsaved changes.
       required:
         - sessionId
         - etag
@@ -12791,18 +20167,18 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The draft's last autosave, as its holder counts.
+          description: The sequence number of the holder's last autosave.
         leaseGeneration:
           type: integer
           format: int64
           minimum: 0
-          description: Moves whenever another tab becomes the holder.
+          description: Incremented when the holder changes.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when the holder has it, unless it goes on. Null when nobody has.
+          description: When the lease expires unless renewed. Null if there is no holder.
         lastActivityAt:
           type:
             - string
@@ -12811,7 +20187,7 @@ components:
           description: When somebody last typed.
         content:
           $ref: "#/components/schemas/DraftContentOrNull"
-          description: What was typed since the base version.
+          description: Changes since the base version.
     Draining:
       type: object
       description: Shutting down. This instance is being restarted.
@@ -12829,25 +20205,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Draining
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -12874,7 +20250,7 @@ components:
         stage:
           type: string
           format: uuid
-          description: The stage the reviewer came by.
+          description: The stage the reviewer is working in.
         baseVersion:
           type: string
           format: uuid
@@ -12902,8 +20278,32 @@ components:
           items:
             type: string
             format: uuid
-          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
-            is passed over. An empty list says that there were none.
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
+      additionalProperties: false
+    EditFormRequest:
+      type: object
+      description: A new draft.
+      required:
+        - baseVersion
+        - questions
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The form's `version` that the editor loaded.
+        questions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/QuestionInput"
+          description: The questions, in the order they are asked.
+        dryRun:
+          type:
+            - boolean
+            - "null"
+          description: Validate only.
       additionalProperties: false
     EditProfileRequest:
       type: object
@@ -12920,6 +20320,33 @@ components:
         definition:
           $ref: "#/components/schemas/ProfileDefinitionInput"
           description: Replaces the draft.
+      additionalProperties: false
+    EditorClaim:
+      type: object
+      description: The exclusive right to edit.
+      required:
+        - editorId
+        - leaseExpiresAt
+      properties:
+        editorId:
+          type: string
+          format: uuid
+          description: Who holds it.
+        leaseExpiresAt:
+          type: string
+          format: date-time
+          description: After this, somebody else may take it.
+    EditorClaimRequest:
+      type: object
+      description: Takes or renews a claim.
+      properties:
+        generation:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          description: Renew the claim of this generation. Leave it out for a new claim.
       additionalProperties: false
     EmptyReason:
       type: string
@@ -12956,25 +20383,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: EnoughReviewers
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -12995,50 +20422,50 @@ components:
     ErrorCode:
       type: string
       description: |-
-        What is wrong.
+        The error code.
 
         - `malformedId`: An id is 1 to 100 letters, digits and any of _ - . : without spaces.
-        - `duplicateId`: This id is already used before.
-        - `blankLabel`: A label is needed that people can read.
-        - `unknownKind`: This service does not know this kind of question.
-        - `optionsMissing`: A question that is answered by choosing needs at least one option.
+        - `duplicateId`: This id is already in use.
+        - `blankLabel`: A label is required.
+        - `unknownKind`: Unknown question kind.
+        - `optionsMissing`: A choice or multichoice question needs at least one option.
         - `optionsNotAllowed`: Only choice and multichoice questions have options.
-        - `splitNotAllowed`: Only a multichoice question can be split into one answer an option.
-        - `boundNotAllowed`: Only integer, decimal and date questions have a smallest and a largest answer.
-        - `malformedBound`: The smallest and the largest answer are written as an answer to this question is.
-        - `boundsReversed`: The smallest answer is larger than the largest one.
-        - `maxLengthNotAllowed`: Only a text question has a greatest length.
-        - `unknownParent`: The question this one hangs under is not in the form.
-        - `parentNotAllowed`: No question can hang under a series.
-        - `anyOfNotAllowed`: Only answers of choice, multichoice and boolean questions can decide what is asked.
-        - `unknownAnyOf`: This is not an answer of the question this one hangs under.
-        - `parentOutOfReach`: This question repeats under one unit, but the question it hangs under repeats under another.
+        - `splitNotAllowed`: Only a multichoice question can be split into one answer per option.
+        - `boundNotAllowed`: Only integer, decimal and date questions have a minimum and a maximum.
+        - `malformedBound`: The minimum and maximum must have the same format as an answer to this question.
+        - `boundsReversed`: The minimum is larger than the maximum.
+        - `maxLengthNotAllowed`: Only a text question has a maximum length.
+        - `unknownParent`: The parent question is not in the form.
+        - `parentNotAllowed`: A series cannot be a parent question.
+        - `anyOfNotAllowed`: A condition needs a choice, multichoice or boolean parent question.
+        - `unknownAnyOf`: This is not a possible answer to the parent question.
+        - `parentOutOfReach`: This question and its parent repeat under different units.
         - `unknownUnit`: The unit this question repeats under is not in the form.
-        - `unknownTarget`: The unit this question points into is not in the form.
+        - `unknownTarget`: The target unit of this reference is not in the form.
         - `notAUnit`: This is not a unit question.
-        - `targetMissing`: A reference question needs the unit question it points into.
-        - `targetNotAllowed`: Only a reference question points into a unit.
-        - `cycle`: Going up from this question leads back to it.
+        - `targetMissing`: A reference question needs a target unit.
+        - `targetNotAllowed`: Only a reference question has a target unit.
+        - `cycle`: This question's parents or units form a cycle.
         - `tooDeep`: The limit is 10 levels of nested questions.
         - `unknownQuestion`: This question is not in the form.
-        - `wrongPath`: The answer's place is not one where this question is asked.
+        - `wrongPath`: This question is not asked at this path.
         - `malformedElement`: The id of an instance is a UUID in lower case.
-        - `unknownElement`: The answer stands under an instance or an option that is not there.
+        - `unknownElement`: The answer belongs to an instance or option that does not exist.
         - `repeatedElement`: Another instance has this id already.
-        - `emptyAnswer`: An empty answer is no answer; withdraw it instead.
+        - `emptyAnswer`: An answer cannot be empty; withdraw it instead.
         - `wrongType`: The answer is not of the type the question asks for.
         - `tooLong`: The text is longer than the question allows.
-        - `integerTooLarge`: A whole number lies between -9007199254740991 and 9007199254740991.
+        - `integerTooLarge`: An integer must be between -9007199254740991 and 9007199254740991.
         - `notADecimal`: A number has at most 34 digits, one decimal point and no exponent, as in -12.50.
-        - `notADate`: A date is one of the calendar, written as in 2026-03-01.
+        - `notADate`: Enter a valid date, such as 2026-03-01.
         - `unknownOption`: This is not one of the question's options.
-        - `repeatedOption`: An option is chosen once only.
-        - `repeatedReference`: An instance is pointed at once only.
-        - `brokenReference`: The answer points at an instance that is not there.
-        - `repeatedTime`: A series has one point for each time.
-        - `negativeError`: The error of an average is not negative.
+        - `repeatedOption`: The same option is selected twice.
+        - `repeatedReference`: The same instance is referenced twice.
+        - `brokenReference`: The answer refers to an instance that does not exist.
+        - `repeatedTime`: The series has two points with the same time.
+        - `negativeError`: The error of an average cannot be negative.
         - `required`: This question must be answered.
-        - `notApplicable`: This question is not asked here, because of the answer it hangs under; withdraw this answer.
+        - `notApplicable`: The parent question's answer hides this question; withdraw this answer.
         - `belowMin`: The answer is smaller than the question allows.
         - `aboveMax`: The answer is larger than the question allows.
         - `reviewerCount`: The majority mode needs a number of reviewers, and no other mode takes one.
@@ -13047,31 +20474,35 @@ components:
         - `unknownReason`: The profile does not offer this reason here.
         - `unknownProfileVersion`: The profile has no such published version.
         - `noConflict`: The votes on this study do not conflict.
+        - `unresolved`: The candidates differ here. Give an answer or withdraw it.
+        - `invalidPair`: Pair instances of different candidates, of one unit and under one parent.
+        - `notAReconciler`: This person is not a reconciler or administrator of the project.
+        - `reviewerOrCandidate`: Give either a reviewer's id or the label of a candidate.
         - `noDependentForm`: This is not a stage with a form.
         - `noSuchStudy`: This project has no such study.
         - `notAReviewer`: This person is not a reviewer in this project.
         - `countOrStudies`: Give either a count or a list of studies.
         - `blank`: A name is needed.
-        - `empty`: There is nothing in it.
-        - `outOfRange`: The number is not one that can stand here; a cap is at least the target.
-        - `unknownRole`: This is not the name of a role.
-        - `lastAdmin`: A project keeps at least one administrator.
+        - `empty`: This must not be empty.
+        - `outOfRange`: The number is out of range; a cap must be at least the target.
+        - `unknownRole`: Unknown role.
+        - `lastAdmin`: A project needs at least one administrator.
         - `unknownForm`: This project has no such form.
         - `malformedIdentifier`: This is not an identifier of that kind.
         - `matchesTwoStudies`: Its identifiers belong to two different studies.
         - `neitherTitleNorIdentifier`: A study needs a title or an identifier.
         - `unknownFormVersion`: The form has no such published version.
         - `formVersionTooOld`: The session is already on a newer version of the form.
-        - `repeatedPlace`: One place is changed twice in this request.
-        - `noStage`: No stage shows this form: make one first, since publishing settles which do.
-        - `notAnswered`: The session holds no answer at this place.
-        - `takenBack`: The answer was taken back in another form: withdraw it here too, or save it again.
+        - `repeatedPlace`: This request changes the same answer twice.
+        - `noStage`: No stage binds this form. Create one first.
+        - `notAnswered`: The session has no answer at this path.
+        - `takenBack`: The answer was withdrawn in another form: withdraw it here too, or save it again.
         - `notOutdated`: The session already holds the current answer.
         - `alreadyUpgraded`: The session is already on this version of the form.
         - `alreadyWithdrawn`: This session is withdrawn already.
-        - `blankValue`: A value is needed here; one is taken away by naming it in `clear`.
-        - `unknownMember`: A study has no such member.
-        - `setAndCleared`: This member is set and cleared in one request.
+        - `blankValue`: A value is required. To remove the field, list it in `clear`.
+        - `unknownMember`: A study has no such field.
+        - `setAndCleared`: This request both sets and clears the field.
         - `heldByAnotherStudy`: Another study of the project holds this identifier.
         - `ambiguousMatch`: Several studies share this identifier, and a title is needed to choose between them.
         - `sharedIdentifier`: A study with a different title has the same identifier, so this record is a separate study.
@@ -13082,27 +20513,48 @@ components:
         - `nothingToUndo`: This import added nothing.
         - `alreadyUndone`: This import was undone already, or is being undone.
         - `touched`: Somebody has worked on this study, or corrected it, since it was added.
-        - `matchedSince`: Another import, or a batch, was matched to this study since it was added. It goes once that import is undone too; a batch is not undone.
-        - `tooManyBytes`: The file is larger than one import may be.
+        - `matchedSince`: A later import or batch matched this study. It is removed when that import is undone too; a batch cannot be undone.
+        - `draftUnchanged`: The draft does not differ from the published version.
+        - `notMappable`: Options cannot be mapped on a question that is split, shared with another form, or changes its kind.
+        - `optionNotRemoved`: Only an option that this publication removes can be mapped.
+        - `unknownProfile`: This project has no such screening profile.
+        - `requiresItself`: A stage cannot depend on the outcome of its own screening profile.
+        - `stageWithoutForm`: Target and cap belong to a form, and this stage binds none.
+        - `capacityLowered`: A lower target or cap can cost reviewers their claims; saved work and drafts are kept. Confirm it with `force`.
+        - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
+        - `stageNotCompleted`: The stage is not completed.
+        - `oneChange`: A change request holds exactly one command, for the stage in its path.
+        - `notAUuid`: This cell must hold an id (a UUID).
+        - `notADecision`: A decision is include, exclude or <clear>.
+        - `stageNotFound`: This project has no such stage.
+        - `stageNotExternal`: Decisions can be loaded only into an active stage whose source is external.
+        - `notActiveMember`: This person is not an active member of the project.
+        - `existingDecision`: This reviewer already has a different decision. Clear it in an earlier row to replace it.
+        - `tooManyDecisions`: The limits are 200 external decisions on a study and 500 stages in a file.
+        - `studyClaimed`: A reviewer is working on this study.
+        - `changedSince`: This study has changed since the update.
+        - `changedUnderLock`: This study or its identifiers changed while it was locked, so it was not restored.
+        - `notQuarantined`: This update is not quarantined.
+        - `tooManyBytes`: The file exceeds the import size limit.
         - `utf16`: The file is in UTF-16 ("Unicode text"). Save it as CSV in UTF-8.
-        - `nulByte`: The file holds a NUL byte, which no text does.
+        - `nulByte`: The file contains a NUL byte, so it is not a text file.
         - `invalidUtf8`: The file is not in UTF-8. Save it in UTF-8.
         - `noHeader`: The file is empty: a row of column names is needed first.
-        - `ambiguousDelimiter`: More than one character may separate the columns; say which one does.
+        - `ambiguousDelimiter`: The column delimiter is ambiguous; specify it.
         - `noKnownColumn`: No column has a name this service knows, such as title, authors, year or doi.
-        - `sameFieldTwice`: Two columns mean the same; rename or remove one of them.
-        - `unknownColumn`: A column that was asked for by name is not in the file.
-        - `tooManyColumns`: The file has more columns than one import may have.
-        - `tooManyRows`: The file has more rows than one import may have.
-        - `cellTooLarge`: A cell is larger than any may be; a quotation mark may be missing.
-        - `strayQuote`: A quotation mark stands inside a cell without being doubled.
-        - `unterminatedQuote`: A cell begins with a quotation mark and nothing ends it.
+        - `sameFieldTwice`: Two columns map to the same field; rename or remove one of them.
+        - `unknownColumn`: A requested column is not in the file.
+        - `tooManyColumns`: The file exceeds the import column limit.
+        - `tooManyRows`: The file exceeds the import row limit.
+        - `cellTooLarge`: A cell exceeds the size limit; a quotation mark may be missing.
+        - `strayQuote`: A quotation mark inside a cell must be doubled.
+        - `unterminatedQuote`: A quoted cell has no closing quotation mark.
         - `unreadableFile`: The file is damaged or in an unsupported format.
         - `ambiguousSheet`: Choose one of the workbook's sheets.
         - `noTitleColumn`: No column is known to hold the title, and this column of text would not be read. Rename it, or map it to title or to ignore.
         - `secondHeader`: A second header with different columns starts here. Import each table as a file of its own.
         - `recordTooLarge`: A row, line or entry has too many bytes.
-        - `noRecord`: No line begins with "TY  - ": this is no RIS file.
+        - `noRecord`: This is not a RIS file: no line begins with "TY  - ".
         - `malformedYear`: This is not a year.
         - `fieldTooLong`: The text is longer than a study can hold.
         - `tooManyCells`: The row has more cells than there are column names; a cell may lack its quotation marks.
@@ -13161,6 +20613,10 @@ components:
         - unknownReason
         - unknownProfileVersion
         - noConflict
+        - unresolved
+        - invalidPair
+        - notAReconciler
+        - reviewerOrCandidate
         - noDependentForm
         - noSuchStudy
         - notAReviewer
@@ -13197,6 +20653,27 @@ components:
         - alreadyUndone
         - touched
         - matchedSince
+        - draftUnchanged
+        - notMappable
+        - optionNotRemoved
+        - unknownProfile
+        - requiresItself
+        - stageWithoutForm
+        - capacityLowered
+        - notClearable
+        - stageNotCompleted
+        - oneChange
+        - notAUuid
+        - notADecision
+        - stageNotFound
+        - stageNotExternal
+        - notActiveMember
+        - existingDecision
+        - tooManyDecisions
+        - studyClaimed
+        - changedSince
+        - changedUnderLock
+        - notQuarantined
         - tooManyBytes
         - utf16
         - nulByte
@@ -13240,7 +20717,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people read.
+          description: The display text.
         subReasons:
           type: array
           maxItems: 50
@@ -13263,7 +20740,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people read.
+          description: The display text.
         subReasons:
           type:
             - array
@@ -13293,7 +20770,7 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStep"
-          description: The elements it stands under, outermost first; of an element's own answer, the element too.
+          description: The enclosing elements, outermost first. An element's own path ends with itself.
         value:
           $ref: "#/components/schemas/AnswerValue"
           description: The answer, of the type its question asks for.
@@ -13301,7 +20778,7 @@ components:
           type: string
           maxLength: 80000
           x-max-bytes: 80000
-          description: A remark beside the answer.
+          description: A note on the answer.
         revision:
           type: string
           format: uuid
@@ -13309,7 +20786,10 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
+        origin:
+          $ref: "#/components/schemas/GoldOrigin"
+          description: How a gold answer came about.
     ExportColumn:
       type: object
       description: What one column of the table means.
@@ -13331,23 +20811,23 @@ components:
           description: The question.
         kind:
           $ref: "#/components/schemas/QuestionKind"
-          description: How it is answered.
+          description: The question kind.
         label:
           type: string
           maxLength: 20000
           x-max-bytes: 20000
-          description: What people read.
+          description: The display text.
         option:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: Which option, of the column of one.
+          description: The option's id, for an option column.
         options:
           type: array
           maxItems: 100000
           items:
             $ref: "#/components/schemas/QuestionOption"
-          description: Of a choice, whose cells hold their ids.
+          description: The options of a choice question. Cells contain their ids.
     ExportFile:
       type: object
       description: One file of the export, as it was while the manifest was made.
@@ -13372,12 +20852,12 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Rows, lines or points in it; a header is none.
+          description: The number of rows, lines or points, excluding the header.
         bytes:
           type: integer
           format: int64
           minimum: 0
-          description: How many bytes it has.
+          description: The size in bytes.
         sha256:
           type: string
           maxLength: 64
@@ -13408,7 +20888,7 @@ components:
           description: Their answers.
     ExportManifest:
       type: object
-      description: What an export holds.
+      description: The export manifest.
       required:
         - projectId
         - formId
@@ -13440,14 +20920,13 @@ components:
           type: string
           maxLength: 1000
           x-max-bytes: 1000
-          description: What this is, and what it is not, in a sentence.
+          description: A description of the export's scope.
         largestStamp:
           type:
             - string
             - "null"
           pattern: ^[0-9]{1,20}$
-          description: The largest stamp among the exported versions and their answers; null when there are none. No as-of
-            watermark.
+          description: The largest stamp among the exported versions and answers, or null. Later commits may have smaller stamps.
         studies:
           type: integer
           format: int64
@@ -13488,7 +20967,7 @@ components:
           description: The columns of `answers.csv` that are questions and options, in order.
     ExportRecord:
       type: object
-      description: All one reviewer answered on one study, in the version that is completed.
+      description: One reviewer's completed answers for one study.
       required:
         - studyId
         - reviewerId
@@ -13514,7 +20993,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: The DOI, normalised in what is read, in any of its spellings in what is sent.
+          description: The DOI. Requests accept any common spelling; responses are normalised.
         pmid:
           type: string
           maxLength: 40
@@ -13545,7 +21024,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: Where it appeared.
+          description: The journal's name.
         reviewerId:
           type: string
           format: uuid
@@ -13575,7 +21054,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         savedAt:
           type: string
           format: date-time
@@ -13588,8 +21067,8 @@ components:
           description: In the order of the table's rows and columns.
     ExposureClass:
       type: string
-      description: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`);
-        something (`informed`); it was not always said, or their role let them read a colleague's answers (`unknown`)."
+      description: "Whether the reviewer saw others' answers: declared none at every version (`independent`); saw some
+        (`informed`); a declaration is missing, or their role let them read a colleague's answers (`unknown`)."
       enum:
         - independent
         - informed
@@ -13598,8 +21077,8 @@ components:
       type:
         - string
         - "null"
-      description: "What a reviewer knew of others' answers at a version: nothing, and said so each time (`independent`);
-        something (`informed`); it was not always said, or their role let them read a colleague's answers (`unknown`)."
+      description: "Whether the reviewer saw others' answers: declared none at every version (`independent`); saw some
+        (`informed`); a declaration is missing, or their role let them read a colleague's answers (`unknown`)."
       enum:
         - independent
         - informed
@@ -13607,7 +21086,7 @@ components:
         - null
     ExposuresReceipt:
       type: object
-      description: What was recorded.
+      description: The recorded exposures.
       required:
         - commandId
         - stamp
@@ -13621,7 +21100,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         versionId:
           type: string
           format: uuid
@@ -13630,8 +21109,65 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: How many revisions of others are recorded of those that were named. One's own do not count, nor what is no
-            revision of this study.
+          description: The number of listed revisions that are recorded. The caller's own, and ids that are not revisions of this
+            study, are excluded.
+    ExternalDecision:
+      type: object
+      description: A screening decision made in another tool.
+      required:
+        - stageId
+        - reviewerId
+      properties:
+        stageId:
+          type: string
+          format: uuid
+          description: The external stage.
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: The verdict.
+        reason:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The reason, as free text.
+    ExtractionProgressOrNull:
+      type:
+        - object
+        - "null"
+      description: Studies by the state of the form. A stage that also screens counts only those it included.
+      required:
+        - untouched
+        - inProgress
+        - ready
+      properties:
+        untouched:
+          type: integer
+          format: int64
+          description: No saved session.
+        inProgress:
+          type: integer
+          format: int64
+          description: Below the target.
+        ready:
+          type: integer
+          format: int64
+          description: The target of qualifying sessions is met.
+    FenceList:
+      type: object
+      description: The fences of a project.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/FenceView"
+          description: This page.
     FenceLockNodeRequest:
       type: object
       description: The node that is stopped.
@@ -13651,9 +21187,32 @@ components:
           x-max-bytes: 63
           description: The node's name.
       additionalProperties: false
+    FenceView:
+      type: object
+      description: A fence.
+      required:
+        - scopeId
+        - operationId
+        - expiresAt
+      properties:
+        scopeId:
+          type: string
+          format: uuid
+          description: The form, profile or stage.
+        kind:
+          $ref: "#/components/schemas/OperationKind"
+          description: The kind of its operation.
+        operationId:
+          type: string
+          format: uuid
+          description: The operation that will release it.
+        expiresAt:
+          type: string
+          format: date-time
+          description: After this time the daemon removes it.
     Fenced:
       type: object
-      description: A definition is changing. The form or the stage is being changed at this very moment.
+      description: A definition is changing. The form or stage is being changed.
       required:
         - type
         - title
@@ -13668,25 +21227,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Fenced
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -13700,6 +21259,41 @@ components:
           outcome: Fenced
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    FieldChangeView:
+      type: object
+      description: One value that changes.
+      required:
+        - field
+        - old
+        - new
+      properties:
+        field:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: A field of the study, or `decision`.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage of a decision.
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        old:
+          type:
+            - string
+            - "null"
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: The value before.
+        new:
+          type:
+            - string
+            - "null"
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: The value after.
     FixRequest:
       type: object
       description: Which outdated answers become the current ones.
@@ -13712,20 +21306,20 @@ components:
         stage:
           type: string
           format: uuid
-          description: The stage the reviewer came by.
+          description: The stage the reviewer is working in.
         baseVersion:
           type: string
           format: uuid
           description: The `versionId` the changes were made from.
         draft:
           $ref: "#/components/schemas/DraftBaseOrNull"
-          description: The draft that was typed beside it. Null as long as nothing was autosaved.
+          description: The session's draft. Null if nothing was autosaved.
         answers:
           type: array
           maxItems: 10000
           items:
             $ref: "#/components/schemas/FixedAnswer"
-          description: The outdated answers to take over. One place at most once.
+          description: The outdated answers to update, each at most once.
         exposures:
           type:
             - array
@@ -13734,8 +21328,47 @@ components:
           items:
             type: string
             format: uuid
-          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
-            is passed over. An empty list says that there were none.
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
+      additionalProperties: false
+    FixRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: Which outdated answers become the current ones.
+      required:
+        - stage
+        - baseVersion
+        - draft
+        - answers
+      properties:
+        stage:
+          type: string
+          format: uuid
+          description: The stage the reviewer is working in.
+        baseVersion:
+          type: string
+          format: uuid
+          description: The `versionId` the changes were made from.
+        draft:
+          $ref: "#/components/schemas/DraftBaseOrNull"
+          description: The session's draft. Null if nothing was autosaved.
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/FixedAnswer"
+          description: The outdated answers to update, each at most once.
+        exposures:
+          type:
+            - array
+            - "null"
+          maxItems: 2000
+          items:
+            type: string
+            format: uuid
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
       additionalProperties: false
     FixedAnswer:
       type: object
@@ -13756,16 +21389,48 @@ components:
           maxItems: 10
           items:
             $ref: "#/components/schemas/PathStepInput"
-          description: Under which instances and options the answer stands, from the top; an instance's or option's own step is
-            its last. Left out at the top itself.
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
         revision:
           type: string
           format: uuid
-          description: The `current.revision` the person saw, which the answer is to move to.
+          description: The `current.revision` that the user saw and accepts.
       additionalProperties: false
+    FormChanges:
+      type: object
+      description: The differences between two definitions.
+      required:
+        - from
+        - to
+        - reordered
+        - items
+      properties:
+        from:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          description: The earlier version; null when there is none.
+        to:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          description: The later version; null for the draft.
+        reordered:
+          type: boolean
+          description: Whether questions that both have are in another order.
+        items:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/QuestionChange"
+          description: This page.
     FormEntryView:
       type: object
-      description: How a study stands with one form.
+      description: A study's progress on one form.
       required:
         - formId
         - evaluatedUnder
@@ -13782,12 +21447,12 @@ components:
           description: The form's id.
         evaluatedUnder:
           $ref: "#/components/schemas/DefinitionVector"
-          description: The definitions these counts were made under.
+          description: The definition versions used for these counts.
         places:
           type: integer
           format: int64
           minimum: 0
-          description: Places taken, unfinished work included.
+          description: Reviewer slots taken, including unfinished work.
         savedIncomplete:
           type: integer
           format: int64
@@ -13802,10 +21467,10 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Completed ones that fill the target.
+          description: Completed sessions that count towards the target.
         ready:
           type: boolean
-          description: Is the target met?
+          description: Whether the target is met.
         own:
           $ref: "#/components/schemas/MemberEntryViewOrNull"
           description: The caller's own entry; null when they have none.
@@ -13814,7 +21479,7 @@ components:
           maxItems: 200
           items:
             $ref: "#/components/schemas/MemberEntryView"
-          description: Everybody's entry. Left out unless the caller may see others.
+          description: All reviewers' entries. Omitted unless the caller may see others' work.
     FormPage:
       type: object
       description: One page of forms.
@@ -13837,7 +21502,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     FormVersionNotRenderable:
       type: object
-      description: This form version cannot be shown. This version of the form holds questions the service does not know yet.
+      description: This form version cannot be shown. The form version has questions that this service does not support.
       required:
         - type
         - title
@@ -13852,25 +21517,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: FormVersionNotRenderable
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -13879,7 +21544,7 @@ components:
         - type: urn:evidenced:problem:form-version-not-renderable
           title: This form version cannot be shown
           status: 409
-          detail: This form version holds questions this version of the service does not know.
+          detail: This form version has questions that this version of the service does not support.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: FormVersionNotRenderable
           retryable: false
@@ -13911,7 +21576,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         publishedAt:
           type: string
           format: date-time
@@ -13942,12 +21607,12 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         version:
           type: integer
           format: int64
           minimum: 1
-          description: Counted up with each change of the record.
+          description: Incremented with each change to the record.
         publishedVersion:
           type:
             - integer
@@ -13963,7 +21628,7 @@ components:
           description: That version's id; null before the first.
         capacity:
           $ref: "#/components/schemas/Capacity"
-          description: How many may work on one study with this form.
+          description: Reviewers per study for this form.
         stages:
           type: array
           maxItems: 32
@@ -13977,9 +21642,121 @@ components:
           items:
             $ref: "#/components/schemas/Question"
           description: The draft definition. Left out in lists, and when there is none.
+        policies:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/VersionPolicy"
+          description: The policy in force for each publication after the first.
+        policyGeneration:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Which generation of the publication policy.
+    GoldAnswer:
+      type: object
+      description: An accepted answer.
+      required:
+        - question
+        - value
+        - revision
+        - origin
+      properties:
+        question:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question's id.
+        path:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/PathStep"
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
+        value:
+          $ref: "#/components/schemas/AnswerValue"
+          description: The answer, of the type its question asks for.
+        notes:
+          type: string
+          maxLength: 80000
+          x-max-bytes: 80000
+          description: A note on the answer.
+        revision:
+          type: string
+          format: uuid
+          description: The answer's revision now; the `baseRevision` of its next change.
+        origin:
+          $ref: "#/components/schemas/GoldOrigin"
+          description: How a gold answer came about.
+        queried:
+          type: boolean
+          description: It has an open query.
+    GoldOrigin:
+      type: string
+      description: "`singleReviewer`: the only candidate's value. `unanimous`: every candidate's value. `reconciled`: the
+        reconciler's choice."
+      enum:
+        - singleReviewer
+        - unanimous
+        - reconciled
+    GoldView:
+      type: object
+      description: A gold snapshot.
+      required:
+        - goldId
+        - previousId
+        - formVersion
+        - publishedBy
+        - publishedAt
+        - completedAnyway
+        - outdated
+        - openQueries
+        - answers
+      properties:
+        goldId:
+          type: string
+          format: uuid
+          description: The gold snapshot.
+        previousId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The snapshot that it replaced.
+        formVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Which published version of the form, counted from 1.
+        publishedBy:
+          type: string
+          format: uuid
+          description: Who completed or approved it.
+        publishedAt:
+          type: string
+          format: date-time
+          description: When.
+        completedAnyway:
+          type: boolean
+          description: Its candidates had already changed.
+        outdated:
+          type: boolean
+          description: It was replaced, or the task has reopened.
+        openQueries:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of open queries.
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/GoldAnswer"
+          description: All accepted answers.
     HeadersTooLarge:
       type: object
-      description: The headers are too large. A fault of the client, not of the person.
+      description: The headers are too large. The client has a bug.
       required:
         - type
         - title
@@ -13994,25 +21771,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 431
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: HeadersTooLarge
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14021,13 +21798,13 @@ components:
         - type: urn:evidenced:problem:headers-too-large
           title: The headers are too large
           status: 431
-          detail: The request's headers are larger than this service takes.
+          detail: The request headers exceed the size limit.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: HeadersTooLarge
           retryable: false
     HeldDraftRequest:
       type: object
-      description: Which tab asks, and the content it looked at.
+      description: The requesting tab and the etag it saw.
       required:
         - holder
         - etag
@@ -14040,7 +21817,7 @@ components:
           type: integer
           format: int64
           minimum: 1
-          description: Of the content the person looked at.
+          description: The etag of the content the user saw.
       additionalProperties: false
     HistoryPage:
       type: object
@@ -14064,7 +21841,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     HistoryRow:
       type: object
-      description: One thing somebody did on the study.
+      description: One history entry.
       required:
         - stamp
         - at
@@ -14078,7 +21855,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         at:
           type: string
           format: date-time
@@ -14086,7 +21863,7 @@ components:
         actorId:
           type: string
           format: uuid
-          description: Who did it.
+          description: The user who performed the action.
         reviewerId:
           type: string
           format: uuid
@@ -14107,35 +21884,58 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Answers of the version, or places in the draft.
+          description: The number of answers in the version or draft.
         draftEvent:
           $ref: "#/components/schemas/DraftEventKind"
-          description: What was done to the draft. Left out when a version was made.
+          description: The action on the draft. Omitted for a version.
         kind:
           $ref: "#/components/schemas/VersionKind"
-          description: Which command made the version. Left out when something was done to a draft.
+          description: The command that created the version. Omitted for draft events.
         versionId:
           type: string
           format: uuid
-          description: Which version, to read it or its changes. Left out when it was done to a draft.
+          description: The version's id. Omitted for draft events.
         versionSeq:
           type: integer
           format: int64
           minimum: 1
-          description: Which version of the session, counted from 1. Left out when it was done to a draft.
+          description: The version number, from 1. Omitted for draft events.
         formVersion:
           type: integer
           format: int64
           minimum: 1
-          description: The version of the form the session is on then. Left out when it was done to a draft.
+          description: The session's form version. Omitted for draft events.
         state:
           $ref: "#/components/schemas/SessionState"
-          description: Where the session stands then. Left out when it was done to a draft.
+          description: The resulting session state. Omitted for draft events.
         changedCount:
           type: integer
           format: int64
           minimum: 0
-          description: Places the version changed. Left out when there are none, or when it was done to a draft.
+          description: The number of changed answers. Omitted if zero, and for draft events.
+    Impact:
+      type: object
+      description: Work on earlier versions.
+      required:
+        - completed
+        - incomplete
+        - drafts
+      properties:
+        completed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Completed sessions, or votes.
+        incomplete:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Sessions that are saved but not completed.
+        drafts:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Drafts with content.
     ImportColumn:
       type: object
       description: A column or tag of the file.
@@ -14211,14 +22011,98 @@ components:
           maxLength: 500
           x-max-bytes: 500
           description: An explanation for the user.
+    InboxPage:
+      type: object
+      description: A page of notices.
+      required:
+        - items
+        - next
+        - unread
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/NoticeView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+        unread:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 500
+          description: How many of the newest 500 unread notices are not resolved.
+    IncompletePolicy:
+      type: string
+      description: "`keep`: nothing changes. `needsUpdating`: its reviewer is asked to move to the new version."
+      enum:
+        - keep
+        - needsUpdating
+    IncompletePolicyOrNull:
+      type:
+        - string
+        - "null"
+      description: "`keep`: nothing changes. `needsUpdating`: its reviewer is asked to move to the new version."
+      enum:
+        - keep
+        - needsUpdating
+        - null
+    InstancePair:
+      type: object
+      description: Treats one unit instance as another.
+      required:
+        - instance
+        - sameAs
+      properties:
+        instance:
+          type: string
+          format: uuid
+          description: Its id in the comparison.
+        sameAs:
+          type: string
+          format: uuid
+          description: The id of another candidate's instance.
+        candidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: Only for this candidate; the default is all.
+    InstancePairInput:
+      type: object
+      description: Treats one unit instance as another.
+      required:
+        - instance
+        - sameAs
+      properties:
+        instance:
+          type: string
+          format: uuid
+          description: Its id in the comparison.
+        sameAs:
+          type: string
+          format: uuid
+          description: The id of another candidate's instance.
+        candidate:
+          type:
+            - string
+            - "null"
+          maxLength: 2
+          x-max-bytes: 2
+          description: Only for this candidate; the default is all.
+      additionalProperties: false
     IntegrityCheck:
       type: string
-      description: "What was looked at: index entries against records (`index`; such a finding skips the other checks),
-        published definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers
-        (`identity`), what a study says of its sessions (`summary`), a session and its newest version (`session`), its
-        draft (`draft`), a version and the one before (`version`), the command that made it (`ledger`), its answers
-        (`pins`, `revision`, `head`), the order of it all (`stamp`), what reviewers were shown (`exposure`), imports
-        (`operation`)."
+      description: "The check: index entries against records (`index`; such a finding skips the other checks), published
+        definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers
+        (`identity`), study summaries (`summary`), a session and its newest version (`session`), its draft (`draft`), a
+        version and the one before (`version`), the command that made it (`ledger`), its answers (`pins`, `revision`,
+        `head`), stamp order (`stamp`), what reviewers were shown (`exposure`), imports (`operation`)."
       enum:
         - formVersion
         - index
@@ -14236,7 +22120,9 @@ components:
         - exposure
         - operation
         - screening
+        - statistics
         - pool
+        - gold
     LeaveClaimRequest:
       type: object
       description: The page that leaves.
@@ -14255,7 +22141,7 @@ components:
       additionalProperties: false
     LengthRequired:
       type: object
-      description: Length required. A fault of the client, not of the person.
+      description: Length required. The client has a bug.
       required:
         - type
         - title
@@ -14270,25 +22156,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 411
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: LengthRequired
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14318,25 +22204,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 423
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: LockHeld
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14465,25 +22351,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: LockNotHeld
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14543,25 +22429,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: LockUnavailable
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14632,33 +22518,38 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Locked
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        reason:
+          type: string
+          enum:
+            - bulkUpdate
+          description: What holds the lock.
         since:
           type: string
           format: date-time
-          description: Since when the study is held.
+          description: When the study was locked.
       examples:
         - type: urn:evidenced:problem:locked
           title: The study is being updated in bulk
@@ -14669,9 +22560,40 @@ components:
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
           since: 2026-03-01T11:58:00.000Z
+    MailPreference:
+      type: object
+      description: A person's mail preference.
+      required:
+        - available
+        - enabled
+        - address
+      properties:
+        available:
+          type: boolean
+          description: The service has a mail server.
+        enabled:
+          type: boolean
+          description: The person wants mail.
+        address:
+          type:
+            - string
+            - "null"
+          maxLength: 254
+          x-max-bytes: 254
+          description: Where it goes.
+    MailPreferenceRequest:
+      type: object
+      description: A new mail preference.
+      required:
+        - enabled
+      properties:
+        enabled:
+          type: boolean
+          description: Whether to mail notices.
+      additionalProperties: false
     Malformed:
       type: object
-      description: The request is malformed. A fault of the client, not of the person.
+      description: The request is malformed. The client has a bug.
       required:
         - type
         - title
@@ -14686,32 +22608,32 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 400
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Malformed
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
         pointer:
           type: string
-          description: A JSON pointer to the place in the body; empty when the whole is meant.
+          description: A JSON pointer into the body; empty for the whole body.
         header:
           type: string
           description: The header that is wrong.
@@ -14727,6 +22649,32 @@ components:
           outcome: Malformed
           retryable: false
           pointer: /baseVerison
+    MarkReadReceipt:
+      type: object
+      description: The result of marking notices.
+      required:
+        - marked
+      properties:
+        marked:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 500
+          description: How many were unread until now.
+    MarkReadRequest:
+      type: object
+      description: Notices to mark as read.
+      required:
+        - ids
+      properties:
+        ids:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            format: uuid
+          description: Their ids.
+      additionalProperties: false
     MemberEntryView:
       type: object
       description: One reviewer's work on one study's form.
@@ -14742,10 +22690,10 @@ components:
           description: Who.
         state:
           $ref: "#/components/schemas/SessionState"
-          description: Where the work stands.
+          description: The session's state.
         standing:
           $ref: "#/components/schemas/Standing"
-          description: What the entry counts for.
+          description: How the entry counts towards the target.
         versionSeq:
           type: integer
           format: int64
@@ -14768,10 +22716,10 @@ components:
           description: Who.
         state:
           $ref: "#/components/schemas/SessionState"
-          description: Where the work stands.
+          description: The session's state.
         standing:
           $ref: "#/components/schemas/Standing"
-          description: What the entry counts for.
+          description: How the entry counts towards the target.
         versionSeq:
           type: integer
           format: int64
@@ -14799,7 +22747,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     MemberView:
       type: object
-      description: Who works in the project.
+      description: A project member.
       required:
         - investigatorId
         - roles
@@ -14808,20 +22756,20 @@ components:
         investigatorId:
           type: string
           format: uuid
-          description: Who. Their id is in every place that names a person.
+          description: The user's id.
         roles:
           type: array
           maxItems: 5
           items:
             $ref: "#/components/schemas/Role"
-          description: What the person may do here.
+          description: The member's roles.
         changedAt:
           type: string
           format: date-time
           description: When the roles were last set.
     MethodNotAllowed:
       type: object
-      description: Method not allowed. A fault of the client, not of the person.
+      description: Method not allowed. The client has a bug.
       required:
         - type
         - title
@@ -14836,25 +22784,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 405
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: MethodNotAllowed
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14863,7 +22811,7 @@ components:
         - type: urn:evidenced:problem:method-not-allowed
           title: Method not allowed
           status: 405
-          detail: This resource does not take that method; see `Allow`.
+          detail: This resource does not support that method; see `Allow`.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: MethodNotAllowed
           retryable: false
@@ -14882,7 +22830,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         study:
           type:
             - string
@@ -14913,7 +22861,7 @@ components:
       additionalProperties: false
     NotFound:
       type: object
-      description: Not found. It is not there, or not for this person.
+      description: Not found. The resource does not exist, or the user has no access.
       required:
         - type
         - title
@@ -14928,25 +22876,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 404
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: NotFound
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -14955,13 +22903,13 @@ components:
         - type: urn:evidenced:problem:not-found
           title: Not found
           status: 404
-          detail: There is nothing here, or it is not yours to see.
+          detail: The resource does not exist, or you do not have access to it.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: NotFound
           retryable: false
     NotImplemented:
       type: object
-      description: Not implemented. A fault of the client, not of the person.
+      description: Not implemented. The client has a bug.
       required:
         - type
         - title
@@ -14976,27 +22924,27 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           enum:
             - 501
             - 505
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: NotImplemented
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -15005,10 +22953,79 @@ components:
         - type: urn:evidenced:problem:not-implemented
           title: Not implemented
           status: 501
-          detail: This transfer coding or method is not spoken here.
+          detail: This transfer coding or method is not supported.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: NotImplemented
           retryable: false
+    NoticeKind:
+      type: string
+      description: What a notice reports.
+      enum:
+        - assigned
+        - assignmentReleased
+        - assignmentExpiring
+        - assignmentExpired
+        - inputsChanged
+        - reviewRequested
+        - reviewReturned
+        - queryRaised
+        - queryResolved
+        - queryAddressed
+        - changeRequested
+        - changeDecided
+        - stageCompleted
+        - published
+        - operationFinished
+        - operationStalled
+        - workloadChanged
+        - claimReleased
+    NoticeView:
+      type: object
+      description: Something that concerns the caller.
+      required:
+        - id
+        - kind
+        - message
+        - subjectId
+        - studyId
+        - at
+        - read
+        - resolved
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The notice's id.
+        kind:
+          $ref: "#/components/schemas/NoticeKind"
+          description: What happened.
+        message:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The kind as an English sentence.
+        subjectId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The stage, form, profile, query, change request or operation concerned.
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The study.
+        at:
+          type: string
+          format: date-time
+          description: When it reached the inbox.
+        read:
+          type: boolean
+          description: The caller marked it as read.
+        resolved:
+          type: boolean
+          description: Somebody has dealt with its subject.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -15026,7 +23043,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         planVersion:
           type: integer
           format: int64
@@ -15079,7 +23096,7 @@ components:
       additionalProperties: false
     OperationCounts:
       type: object
-      description: What became of the rows so far; of a dry run, what would.
+      description: Row counts by result; predicted for a dry run.
       required:
         - rows
         - added
@@ -15102,7 +23119,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Rows whose study is there already.
+          description: Rows that matched an existing study.
         refused:
           type: integer
           format: int64
@@ -15112,19 +23129,26 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Studies that were taken away again.
+          description: Studies that were removed.
         stayed:
           type: integer
           format: int64
           minimum: 0
-          description: Studies that stayed, because somebody has touched them.
+          description: Studies that were not removed because they are in use.
     OperationKind:
       type: string
-      description: "`import` brings studies in, `importUndo` takes those of an import away again."
+      description: "`publication`, `publicationPreview` and `stageCompletion` are begun by those commands, `reevaluation` by a
+        change of policy, settings or bindings. `import` adds studies and `importUndo` removes them."
       enum:
         - import
         - importUndo
         - poolFill
+        - publication
+        - publicationPreview
+        - reevaluation
+        - stageCompletion
+        - bulkUpdate
+        - goldApproval
     OperationPage:
       type: object
       description: One page of operations.
@@ -15147,10 +23171,10 @@ components:
           description: The `cursor` of the next page; null on the last.
     OperationPhase:
       type: string
-      description: "`judging`: looking at every row, nothing written; `reporting`: writing down what was found; `applying`:
-        adding studies; `undoing`: taking them away; `draining`: waiting for commands in flight; `verifying`: checking
-        that the change is allowed; `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and
-        still trying; `settled`: over."
+      description: "`judging`: validating rows; `reporting`: storing the results; `applying`: adding studies; `undoing`:
+        removing them; `draining`: waiting for commands in flight; `verifying`: checking that the change is allowed;
+        `sweeping`: updating studies; `rollingBack`; `stalled`: past its time limit and still trying; `settled`:
+        finished."
       enum:
         - judging
         - applying
@@ -15162,9 +23186,14 @@ components:
         - sweeping
         - rollingBack
         - stalled
+        - planning
+        - locking
+        - committed
+        - releasing
+        - quarantined
     OperationProgress:
       type: object
-      description: Rows of the file, or studies that are taken away.
+      description: Items processed and total items.
       required:
         - done
         - total
@@ -15179,6 +23208,11 @@ components:
           format: int64
           minimum: 0
           description: In all.
+        checked:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Roughly how many rows a large import has checked, while `done` is still 0.
     OperationResult:
       type: object
       description: What an operation other than an import has done so far.
@@ -15196,6 +23230,46 @@ components:
           format: int64
           minimum: 0
           description: Records that the latest pass had to skip, such as locked studies. They are tried again.
+        approval:
+          $ref: "#/components/schemas/ApprovalCounts"
+          description: What a bulk approval did; in a dry run, what it would do.
+        impact:
+          $ref: "#/components/schemas/Impact"
+          description: "Publication and preview: the work on earlier versions."
+        sharedQuestions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/SharedQuestion"
+          description: The questions whose answers are shared with another form. Left out when there are none.
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "Preview: the `baseVersion` to publish with."
+        previewDigest:
+          type: string
+          format: uuid
+          description: Identifies a preview. A publication that carries it is refused if the previewed impact has changed.
+        blockers:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/Blocker"
+          description: "Stage completion: the first 100 pieces of unfinished work."
+        blockerCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "Stage completion: how many there are in all. Left out: none."
+        belowTarget:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "Stage completion: studies that still need reviewers. They do not block it."
+        bulkUpdate:
+          $ref: "#/components/schemas/BulkReport"
+          description: The summary of a bulk update.
     OperationRowPage:
       type: object
       description: One page of rows.
@@ -15218,7 +23292,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     OperationRowView:
       type: object
-      description: What became of one row.
+      description: One row's result.
       required:
         - place
         - result
@@ -15227,8 +23301,7 @@ components:
           type: integer
           format: int64
           minimum: 1
-          description: "The row, as a person finds it: a table's rows count from 1 with the header, in RIS it is the line the
-            record begins on."
+          description: The row number, counting the header as 1. In RIS, the record's first line.
         lastPlace:
           type: integer
           format: int64
@@ -15236,14 +23309,14 @@ components:
           description: The last of several empty rows.
         result:
           $ref: "#/components/schemas/RowResult"
-          description: What became of the row.
+          description: The row's result.
         studyId:
           type: string
           format: uuid
           description: The study, where there is one.
         code:
           $ref: "#/components/schemas/ErrorCode"
-          description: Why it is refused, or stayed.
+          description: Why the row was refused, or its study was not removed.
         column:
           type: string
           maxLength: 400
@@ -15253,7 +23326,7 @@ components:
           type: string
           maxLength: 500
           x-max-bytes: 500
-          description: Why, to show to the person.
+          description: The reason, for display.
         title:
           type: string
           maxLength: 400
@@ -15275,14 +23348,14 @@ components:
           description: The study's empty fields that this record filled in.
     OperationStatus:
       type: string
-      description: "`running`, `succeeded`, or `refused`: nothing of it holds but what `stayed`."
+      description: "`running`, `succeeded` or `refused`. A refused import is rolled back, except for studies counted in `stayed`."
       enum:
         - running
         - succeeded
         - refused
     OperationView:
       type: object
-      description: Long work, how far it is, and what came of it.
+      description: A background operation, with its progress and result.
       required:
         - id
         - kind
@@ -15306,16 +23379,16 @@ components:
           description: Its id.
         kind:
           $ref: "#/components/schemas/OperationKind"
-          description: What it does.
+          description: The type of operation.
         status:
           $ref: "#/components/schemas/OperationStatus"
-          description: Is it under way, or how did it end?
+          description: Whether the operation is running, or how it ended.
         phase:
           $ref: "#/components/schemas/OperationPhase"
-          description: Where a running operation is.
+          description: The operation's current phase.
         progress:
           $ref: "#/components/schemas/OperationProgress"
-          description: How far it is.
+          description: Work done and total work.
         scopeId:
           type: string
           format: uuid
@@ -15327,23 +23400,27 @@ components:
           type: string
           format: uuid
           description: Who asked to cancel it.
+        leaseExpiresAt:
+          type: string
+          format: date-time
+          description: Another daemon takes the operation over unless the lease is renewed by then.
         requestedBy:
           type: string
           format: uuid
-          description: Who asked for it.
+          description: The requester's id.
         requestedAt:
           type: string
           format: date-time
-          description: When it was asked for.
+          description: When it was requested.
         finishedAt:
           type:
             - string
             - "null"
           format: date-time
-          description: When it was settled; null while it runs.
+          description: When the operation ended; null while it runs.
         dryRun:
           type: boolean
-          description: Is nothing added, whatever comes of it?
+          description: Whether the operation only validates.
         skipRefused:
           type: boolean
           description: Add what can be added and report the rest, instead of all or nothing.
@@ -15353,19 +23430,19 @@ components:
             - "null"
           maxLength: 400
           x-max-bytes: 400
-          description: Where the file came from, as who imported it called it.
+          description: The file's source, as given at import.
         report:
           $ref: "#/components/schemas/ImportReport"
           description: How the file of an import was read.
         counts:
           $ref: "#/components/schemas/OperationCounts"
-          description: What became of the rows so far.
+          description: Row counts by result so far.
         undoes:
           type:
             - string
             - "null"
           format: uuid
-          description: The import it undoes; null for an import.
+          description: The import or bulk update that it undoes, if any.
         undoneBy:
           type:
             - string
@@ -15378,10 +23455,57 @@ components:
             - "null"
           maxLength: 60
           x-max-bytes: 60
-          description: "The outcome it was refused with: `ValidationFailed`, or `Refused` when whoever asked may not any more."
+          description: "The refusal's outcome: `ValidationFailed`, or `Refused` if the requester lost permission."
+    OptionMapping:
+      type: object
+      description: A replacement for a removed option.
+      required:
+        - questionId
+        - from
+        - to
+      properties:
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The parent question's id.
+        from:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The removed option.
+        to:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: An option of the new version.
+    OptionMappingInput:
+      type: object
+      description: A replacement for a removed option.
+      required:
+        - questionId
+        - from
+        - to
+      properties:
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The parent question's id.
+        from:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The removed option.
+        to:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: An option of the new version.
+      additionalProperties: false
     OutOfMemory:
       type: object
-      description: Out of memory. The request is more than one call may use.
+      description: Out of memory. The request needs too much memory.
       required:
         - type
         - title
@@ -15396,25 +23520,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: OutOfMemory
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -15449,7 +23573,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     OutcomeUnknown:
       type: object
-      description: Checking whether it landed. The service cannot say yet whether it was saved. It will not be saved twice.
+      description: The result is not known yet. The result is not known yet. A retry will not apply the command twice.
       required:
         - type
         - title
@@ -15464,34 +23588,34 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: OutcomeUnknown
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
       examples:
         - type: urn:evidenced:problem:outcome-unknown
-          title: Checking whether it landed
+          title: The result is not known yet
           status: 409
-          detail: It is not known yet whether this took effect. Ask again with the same Idempotency-Key to find out.
+          detail: It is not known yet whether this took effect. Retry with the same Idempotency-Key to find out.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: OutcomeUnknown
           retryable: true
@@ -15522,7 +23646,7 @@ components:
           description: "Null: a re-evaluation after the profile changed."
     PatchDraftRequest:
       type: object
-      description: One autosave of what changed.
+      description: An incremental autosave.
       required:
         - baseVersion
         - holder
@@ -15546,7 +23670,7 @@ components:
           description: The stored one plus one.
         content:
           $ref: "#/components/schemas/DraftContentInput"
-          description: What was typed since the base version.
+          description: Changes since the base version.
         reverted:
           type:
             - array
@@ -15554,11 +23678,11 @@ components:
           maxItems: 10000
           items:
             $ref: "#/components/schemas/AnswerPlaceInput"
-          description: Places whose change is taken back.
+          description: Answer paths to reset to their saved answers.
       additionalProperties: false
     PathStep:
       type: object
-      description: One step of an answer's place.
+      description: One step of an answer path.
       required:
         - question
         - element
@@ -15572,10 +23696,10 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: "Which one: an instance's id or an option's."
+          description: The id of an instance or option.
     PathStepInput:
       type: object
-      description: One step of an answer's place.
+      description: One step of an answer path.
       required:
         - question
         - element
@@ -15589,11 +23713,11 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: "Which one: an instance's id or an option's."
+          description: The id of an instance or option.
       additionalProperties: false
     PathTooLong:
       type: object
-      description: The path is too long. A fault of the client, not of the person.
+      description: The path is too long. The client has a bug.
       required:
         - type
         - title
@@ -15608,25 +23732,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 414
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: PathTooLong
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -15635,7 +23759,7 @@ components:
         - type: urn:evidenced:problem:path-too-long
           title: The path is too long
           status: 414
-          detail: The path is longer than any resource's.
+          detail: The path exceeds the length limit.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: PathTooLong
           retryable: false
@@ -15705,15 +23829,15 @@ components:
           description: When it was done.
     PoolState:
       type: string
-      description: "Where a study stands in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`),
-        some (`inProgress`), the target is met (`ready`)."
+      description: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some
+        (`inProgress`), the target is met (`ready`)."
       enum:
         - untouched
         - inProgress
         - ready
     PreconditionFailed:
       type: object
-      description: It has changed. It was changed meanwhile.
+      description: Precondition failed. The resource has changed.
       required:
         - type
         - title
@@ -15728,25 +23852,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 412
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: PreconditionFailed
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -15756,17 +23880,17 @@ components:
             - string
             - "null"
           format: uuid
-          description: "Where what was sent is kept. Null: nothing was kept; the client has it."
+          description: The conflict copy that stores the request's content. If null, the client must keep the content.
         current:
           type:
             - string
             - "null"
           format: uuid
-          description: The session's version as it is now.
+          description: The session's current version.
         etag:
           type: integer
           format: int64
-          description: Of the draft's content as it is.
+          description: The draft's current etag.
         writeSeq:
           type: integer
           format: int64
@@ -15780,18 +23904,18 @@ components:
         leaseGeneration:
           type: integer
           format: int64
-          description: As it is; what TakeOverDraft names.
+          description: The current lease generation, for TakeOverDraft.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when it is held.
+          description: When the lease expires.
       examples:
         - type: urn:evidenced:problem:precondition-failed
-          title: It has changed
+          title: Precondition failed
           status: 412
-          detail: The resource is not the one your If-Match names.
+          detail: The resource's current ETag does not satisfy the request's precondition.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: PreconditionFailed
           retryable: false
@@ -15804,7 +23928,7 @@ components:
           leaseExpiresAt: 2026-03-01T10:01:30.000Z
     PreconditionRequired:
       type: object
-      description: A precondition is needed. A fault of the client, not of the person.
+      description: A precondition is needed. The client has a bug.
       required:
         - type
         - title
@@ -15819,25 +23943,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 428
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: PreconditionRequired
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -15868,6 +23992,55 @@ components:
           items:
             $ref: "#/components/schemas/ClaimView"
           description: The caller's unexpired claims.
+    PreviewDigestChanged:
+      type: object
+      description: The impact has changed. Nothing was published.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:preview-digest-changed
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: A fixed summary of the outcome.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status.
+        detail:
+          type: string
+          description: A message for the user.
+        instance:
+          type: string
+          description: The request id, as it appears in the log.
+        outcome:
+          type: string
+          const: PreviewDigestChanged
+          description: The error type. Clients should branch on this.
+        retryable:
+          type: boolean
+          const: false
+          description: Whether the same request may succeed later.
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:preview-digest-changed
+          title: The impact has changed
+          status: 409
+          detail: The publication would affect other work than the preview showed. Preview it again.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: PreviewDigestChanged
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     ProfileDefinition:
       type: object
       description: The criteria and rules of a screening profile.
@@ -15966,6 +24139,42 @@ components:
           maxLength: 2400
           x-max-bytes: 2400
           description: The `cursor` of the next page; null on the last.
+    ProfilePublicationReceipt:
+      type: object
+      description: The published version of a profile.
+      required:
+        - commandId
+        - stamp
+        - id
+        - version
+        - publishedVersion
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Incremented with each change to the record.
+        publishedVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The newest published version, counted from 1; null before the first.
+        operationId:
+          type: string
+          format: uuid
+          description: The operation that updates the outcomes. Left out for the first version.
     ProfileVersionView:
       type: object
       description: One published definition of a profile.
@@ -16009,12 +24218,12 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         version:
           type: integer
           format: int64
           minimum: 1
-          description: Counted up with each change of the record.
+          description: Incremented with each change to the record.
         publishedVersion:
           type: integer
           format: int64
@@ -16030,6 +24239,17 @@ components:
         draft:
           $ref: "#/components/schemas/ProfileDefinition"
           description: Unpublished changes; for administrators.
+        policies:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/VersionPolicy"
+          description: The policy in force for each publication after the first.
+        policyGeneration:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Which generation of the publication policy.
     ProjectPage:
       type: object
       description: One page of projects.
@@ -16066,13 +24286,13 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         roles:
           type: array
           maxItems: 5
           items:
             $ref: "#/components/schemas/Role"
-          description: The caller's own; none for the operator.
+          description: The caller's roles; empty for the operator.
     ProjectView:
       type: object
       description: A project.
@@ -16091,12 +24311,12 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         version:
           type: integer
           format: int64
           minimum: 1
-          description: Counted up with each change of the record.
+          description: Incremented with each change to the record.
         createdAt:
           type: string
           format: date-time
@@ -16106,10 +24326,10 @@ components:
           maxItems: 5
           items:
             $ref: "#/components/schemas/Role"
-          description: The caller's own.
+          description: The caller's roles.
     PublicationInProgress:
       type: object
-      description: A publication is running. A new version of this form is on its way.
+      description: A publication is running. A new version of this form is being published.
       required:
         - type
         - title
@@ -16124,25 +24344,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: PublicationInProgress
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -16156,6 +24376,44 @@ components:
           outcome: PublicationInProgress
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    PublicationPolicy:
+      type: object
+      description: How work on earlier versions counts.
+      required:
+        - completed
+      properties:
+        completed:
+          $ref: "#/components/schemas/CompletedPolicy"
+          description: For completed sessions, or votes, on earlier versions.
+        incomplete:
+          $ref: "#/components/schemas/IncompletePolicyOrNull"
+          description: "For incomplete sessions on earlier versions. Default: `keep`."
+        overridesEarlier:
+          type:
+            - boolean
+            - "null"
+          description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+      additionalProperties: false
+    PublicationPolicyOrNull:
+      type:
+        - object
+        - "null"
+      description: How work on earlier versions counts.
+      required:
+        - completed
+      properties:
+        completed:
+          $ref: "#/components/schemas/CompletedPolicy"
+          description: For completed sessions, or votes, on earlier versions.
+        incomplete:
+          $ref: "#/components/schemas/IncompletePolicyOrNull"
+          description: "For incomplete sessions on earlier versions. Default: `keep`."
+        overridesEarlier:
+          type:
+            - boolean
+            - "null"
+          description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+      additionalProperties: false
     PublicationReceipt:
       type: object
       description: The published version.
@@ -16174,7 +24432,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         formId:
           type: string
           format: uuid
@@ -16193,9 +24451,19 @@ components:
           format: int64
           minimum: 1
           description: The form's version after this.
+        operationId:
+          type: string
+          format: uuid
+          description: The operation that updates the studies. Left out for the first version.
+        sharedQuestions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/SharedQuestion"
+          description: The questions whose answers are shared with another form. Left out when there are none.
     PublishFormRequest:
       type: object
-      description: What the publisher looked at.
+      description: A publication request.
       required:
         - baseVersion
       properties:
@@ -16204,6 +24472,23 @@ components:
           format: int64
           minimum: 1
           description: The form's `version` the publisher looked at.
+        policy:
+          $ref: "#/components/schemas/PublicationPolicyOrNull"
+          description: "How work on earlier versions counts. Default: it keeps counting."
+        optionMappings:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/OptionMappingInput"
+          description: Replacements for options that this version removes.
+        previewDigest:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Identifies a preview. A publication that carries it is refused if the previewed impact has changed.
       additionalProperties: false
     PublishProfileRequest:
       type: object
@@ -16216,10 +24501,19 @@ components:
           format: int64
           minimum: 1
           description: The profile's `version`.
+        policy:
+          $ref: "#/components/schemas/PublicationPolicyOrNull"
+          description: "How work on earlier versions counts. Default: it keeps counting."
+        previewDigest:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Identifies a preview. A publication that carries it is refused if the previewed impact has changed.
       additionalProperties: false
     PutDraftRequest:
       type: object
-      description: One autosave, whole.
+      description: A full autosave.
       required:
         - stage
         - formVersion
@@ -16231,7 +24525,7 @@ components:
         stage:
           type: string
           format: uuid
-          description: The stage the reviewer came by.
+          description: The stage the reviewer is working in.
         formVersion:
           type: integer
           format: int64
@@ -16254,8 +24548,98 @@ components:
           description: This tab's count of its writes, from 1.
         content:
           $ref: "#/components/schemas/DraftContentInput"
-          description: What was typed since the base version.
+          description: Changes since the base version.
       additionalProperties: false
+    QueryPage:
+      type: object
+      description: A page of queries.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/QueryView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    QueryReceipt:
+      type: object
+      description: The query after the command.
+      required:
+        - commandId
+        - stamp
+        - query
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        query:
+          $ref: "#/components/schemas/QueryView"
+          description: The query.
+    QueryState:
+      type: string
+      description: "`accepted` and `rejected` are set by ResolveQuery. `addressed`: newer gold changed or removed the value."
+      enum:
+        - open
+        - accepted
+        - rejected
+        - addressed
+    QueryView:
+      type: object
+      description: A query on a gold answer.
+      required:
+        - id
+        - studyId
+        - target
+        - state
+        - message
+        - generation
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        target:
+          $ref: "#/components/schemas/GoldAnswer"
+          description: The revision that the raiser saw.
+        state:
+          $ref: "#/components/schemas/QueryState"
+          description: What became of it.
+        message:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The concern.
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        claim:
+          $ref: "#/components/schemas/EditorClaim"
+          description: Who is resolving it.
+        reply:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The reason for the resolution.
     Question:
       type: object
       description: |-
@@ -16276,7 +24660,7 @@ components:
           type: string
           maxLength: 20000
           x-max-bytes: 20000
-          description: What people read.
+          description: The display text.
         help:
           type: string
           maxLength: 20000
@@ -16284,38 +24668,38 @@ components:
           description: Shown beside the question.
         kind:
           $ref: "#/components/schemas/QuestionKind"
-          description: How it is answered.
+          description: The question kind.
         required:
           type: boolean
-          description: Must it be answered before the session is completed?
+          description: Whether Complete requires an answer.
         split:
           type: boolean
-          description: "Of a multichoice question: one answer for each chosen option, so that questions can hang under it."
+          description: "For multichoice: store one answer per selected option, so that each can have child questions."
         options:
           type: array
           maxItems: 500
           items:
             $ref: "#/components/schemas/QuestionOption"
-          description: What can be chosen.
+          description: The selectable options.
         min:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: The smallest answer, written as an answer is.
+          description: The minimum, formatted as an answer.
         max:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: The largest answer, written as an answer is.
+          description: The maximum, formatted as an answer.
         maxLength:
           type: integer
           format: int64
           minimum: 1
           maximum: 20000
-          description: Of a text answer, in characters.
+          description: Maximum length of a text answer, in characters.
         parent:
           $ref: "#/components/schemas/QuestionParent"
-          description: Asked only when that question is answered so.
+          description: The parent question and the answers that show this question.
         unit:
           type: string
           maxLength: 100
@@ -16325,7 +24709,47 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: "Of a reference: the unit question it points into."
+          description: For a reference, the target unit question.
+        shared:
+          type: boolean
+          description: Share the answer with another form's question of the same id, kind and option ids even if the labels
+            differ. Read at the question's first publication only.
+    QuestionChange:
+      type: object
+      description: One question that differs.
+      required:
+        - questionId
+        - kind
+      properties:
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The parent question's id.
+        kind:
+          $ref: "#/components/schemas/QuestionChangeKind"
+          description: How it differs.
+        members:
+          type: array
+          maxItems: 40
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: The members that changed.
+        before:
+          $ref: "#/components/schemas/Question"
+          description: The earlier question.
+        after:
+          $ref: "#/components/schemas/Question"
+          description: The later question.
+    QuestionChangeKind:
+      type: string
+      description: How a question differs between two versions.
+      enum:
+        - added
+        - changed
+        - removed
     QuestionInput:
       type: object
       description: |-
@@ -16346,7 +24770,7 @@ components:
           type: string
           maxLength: 20000
           x-max-bytes: 20000
-          description: What people read.
+          description: The display text.
         help:
           type:
             - string
@@ -16356,17 +24780,17 @@ components:
           description: Shown beside the question.
         kind:
           $ref: "#/components/schemas/QuestionKind"
-          description: How it is answered.
+          description: The question kind.
         required:
           type:
             - boolean
             - "null"
-          description: Must it be answered before the session is completed?
+          description: Whether Complete requires an answer.
         split:
           type:
             - boolean
             - "null"
-          description: "Of a multichoice question: one answer for each chosen option, so that questions can hang under it."
+          description: "For multichoice: store one answer per selected option, so that each can have child questions."
         options:
           type:
             - array
@@ -16374,21 +24798,21 @@ components:
           maxItems: 500
           items:
             $ref: "#/components/schemas/QuestionOptionInput"
-          description: What can be chosen.
+          description: The selectable options.
         min:
           type:
             - string
             - "null"
           maxLength: 40
           x-max-bytes: 40
-          description: The smallest answer, written as an answer is.
+          description: The minimum, formatted as an answer.
         max:
           type:
             - string
             - "null"
           maxLength: 40
           x-max-bytes: 40
-          description: The largest answer, written as an answer is.
+          description: The maximum, formatted as an answer.
         maxLength:
           type:
             - integer
@@ -16396,10 +24820,10 @@ components:
           format: int64
           minimum: 1
           maximum: 20000
-          description: Of a text answer, in characters.
+          description: Maximum length of a text answer, in characters.
         parent:
           $ref: "#/components/schemas/QuestionParentInputOrNull"
-          description: Asked only when that question is answered so.
+          description: The parent question and the answers that show this question.
         unit:
           type:
             - string
@@ -16413,7 +24837,13 @@ components:
             - "null"
           maxLength: 100
           x-max-bytes: 100
-          description: "Of a reference: the unit question it points into."
+          description: For a reference, the target unit question.
+        shared:
+          type:
+            - boolean
+            - "null"
+          description: Share the answer with another form's question of the same id, kind and option ids even if the labels
+            differ. Read at the question's first publication only.
       additionalProperties: false
     QuestionKind:
       type: string
@@ -16431,7 +24861,7 @@ components:
         - series
     QuestionOption:
       type: object
-      description: What can be chosen.
+      description: The selectable options.
       required:
         - id
         - label
@@ -16445,10 +24875,10 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people read.
+          description: The display text.
     QuestionOptionInput:
       type: object
-      description: What can be chosen.
+      description: The selectable options.
       required:
         - id
         - label
@@ -16462,7 +24892,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people read.
+          description: The display text.
       additionalProperties: false
     QuestionParent:
       type: object
@@ -16474,7 +24904,7 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: The question this one hangs under.
+          description: The parent question's id.
         anyOf:
           type: array
           maxItems: 500
@@ -16482,7 +24912,7 @@ components:
             type: string
             maxLength: 100
             x-max-bytes: 100
-          description: "Option ids, `true` or `false`. None: whenever the question above is answered."
+          description: Option ids, `true` or `false`. If empty, any answer to the parent question matches.
     QuestionParentInputOrNull:
       type:
         - object
@@ -16495,7 +24925,7 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: The question this one hangs under.
+          description: The parent question's id.
         anyOf:
           type:
             - array
@@ -16505,7 +24935,128 @@ components:
             type: string
             maxLength: 100
             x-max-bytes: 100
-          description: "Option ids, `true` or `false`. None: whenever the question above is answered."
+          description: Option ids, `true` or `false`. If empty, any answer to the parent question matches.
+      additionalProperties: false
+    RaiseQueryRequest:
+      type: object
+      description: A new query.
+      required:
+        - revision
+        - message
+      properties:
+        revision:
+          type: string
+          format: uuid
+          description: The gold answer's revision.
+        message:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The concern.
+      additionalProperties: false
+    ReasonRequest:
+      type: object
+      description: Why it is done.
+      required:
+        - reason
+      properties:
+        reason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: For the audit trail.
+      additionalProperties: false
+    ReconcileRequest:
+      type: object
+      description: A resolution with the bases that the reconciler saw.
+      required:
+        - generation
+        - inputEtag
+        - baseGold
+        - baseVersion
+        - resolution
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        inputEtag:
+          type: string
+          format: uuid
+          description: Identifies the candidates that the comparison shows.
+        baseGold:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The task's `goldId`.
+        baseVersion:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The task's `versionId` as the reconciler saw it.
+        draftEtag:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          description: The etag of the caller's draft; 0 before the first.
+        resolution:
+          $ref: "#/components/schemas/ResolutionInput"
+          description: All of the reconciler's decisions so far.
+        completeAnyway:
+          type:
+            - boolean
+            - "null"
+          description: Publish from the pinned candidates even if they have changed.
+      additionalProperties: false
+    ReconciliationDraftReceipt:
+      type: object
+      description: A stored autosave.
+      required:
+        - draftEtag
+        - claimHeld
+      properties:
+        draftEtag:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The etag of the caller's draft; 0 before the first.
+        claimHeld:
+          type: boolean
+          description: False when the caller must start the task again before saving.
+    ReconciliationDraftRequest:
+      type: object
+      description: An autosave.
+      required:
+        - generation
+        - draftEtag
+        - baseVersion
+        - resolution
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        draftEtag:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 2147483647
+          description: The etag of the caller's draft; 0 before the first.
+        baseVersion:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The task's `versionId` as the reconciler saw it.
+        resolution:
+          $ref: "#/components/schemas/ResolutionInput"
+          description: All of the reconciler's decisions so far.
       additionalProperties: false
     RecordExposuresRequest:
       type: object
@@ -16528,7 +25079,7 @@ components:
       additionalProperties: false
     RecordReceipt:
       type: object
-      description: What was made or changed.
+      description: The created or changed record.
       required:
         - commandId
         - stamp
@@ -16542,7 +25093,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         id:
           type: string
           format: uuid
@@ -16554,7 +25105,7 @@ components:
           description: The record's version after this.
     RefusalReason:
       type: string
-      description: Which rule does not allow it.
+      description: The rule that refused the request.
       enum:
         - ownership
         - enrolment
@@ -16567,7 +25118,7 @@ components:
         - notYetAvailable
     Refused:
       type: object
-      description: Not allowed. This is not allowed for this person or here; `detail` says why.
+      description: Not allowed. The action is not allowed; `detail` gives the reason.
       required:
         - type
         - title
@@ -16583,25 +25134,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Refused
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -16633,6 +25184,23 @@ components:
           format: uuid
           description: Who.
       additionalProperties: false
+    ReleaseFenceRequest:
+      type: object
+      description: Which fence, and why.
+      required:
+        - scopeId
+        - reason
+      properties:
+        scopeId:
+          type: string
+          format: uuid
+          description: The form, profile or stage.
+        reason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: For the audit trail.
+      additionalProperties: false
     ReleaseLockRequest:
       type: object
       description: The lock to release.
@@ -16647,7 +25215,7 @@ components:
       additionalProperties: false
     ReleasePlaceRequest:
       type: object
-      description: Whose place is to be free again.
+      description: The reviewer slot to free.
       required:
         - baseVersion
       properties:
@@ -16655,6 +25223,30 @@ components:
           type: string
           format: uuid
           description: The `versionId` the changes were made from.
+      additionalProperties: false
+    ReleaseTaskRequest:
+      type: object
+      description: Releases a task.
+      required:
+        - generation
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+      additionalProperties: false
+    RenameRequest:
+      type: object
+      description: The new name.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The display name.
       additionalProperties: false
     RenewLockRequest:
       type: object
@@ -16675,10 +25267,219 @@ components:
           minimum: 100
           maximum: 600000
           description: "The new lease, from now. Default: as first requested."
+        ignoreRecall:
+          type:
+            - boolean
+            - "null"
+          description: Keep the lock however long a caller on another node waits. Without this, it is revoked within one
+            delegation length.
+      additionalProperties: false
+    RequestChangeRequest:
+      type: object
+      description: A change and its reason.
+      required:
+        - reason
+        - change
+      properties:
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The study. Left out for `settings`.
+        reason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Why the change is needed.
+        change:
+          $ref: "#/components/schemas/RequestedChange"
+          description: What to do.
+      additionalProperties: false
+    RequestReviewRequest:
+      type: object
+      description: Names a reviewer or a candidate.
+      required:
+        - generation
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        reviewerId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A reviewer who has not worked on the study's form.
+        candidate:
+          type:
+            - string
+            - "null"
+          maxLength: 2
+          x-max-bytes: 2
+          description: A candidate's label in the comparison, such as `A`.
+        message:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: For the reviewer.
+      additionalProperties: false
+    RequestedChange:
+      type: object
+      description: "Exactly one member: the body of the command to run."
+      properties:
+        save:
+          $ref: "#/components/schemas/SaveRequestOrNull"
+          description: The body of Save.
+        complete:
+          $ref: "#/components/schemas/SaveRequestOrNull"
+          description: The body of Complete.
+        fix:
+          $ref: "#/components/schemas/FixRequestOrNull"
+          description: The body of Fix.
+        upgrade:
+          $ref: "#/components/schemas/UpgradeRequestOrNull"
+          description: The body of Upgrade.
+        withdraw:
+          $ref: "#/components/schemas/WithdrawRequestOrNull"
+          description: The body of Withdraw.
+        decide:
+          $ref: "#/components/schemas/DecideRequestOrNull"
+          description: The body of Decide.
+        adjudicate:
+          $ref: "#/components/schemas/AdjudicateRequestOrNull"
+          description: The body of Adjudicate.
+        settings:
+          $ref: "#/components/schemas/StageSettingsRequestOrNull"
+          description: The body of PublishStageSettings.
+      additionalProperties: false
+    RequestedReviewPage:
+      type: object
+      description: A page of requested reviews.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/RequestedReviewView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    RequestedReviewView:
+      type: object
+      description: A review that a reconciler requested.
+      required:
+        - studyId
+        - formId
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        formId:
+          type: string
+          format: uuid
+          description: The form's id.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        message:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: From the reconciler.
+    Resolution:
+      type: object
+      description: Decisions laid over the agreed answers.
+      required:
+        - answers
+      properties:
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerChange"
+          description: Chosen values. Set `baseRevision` to null.
+        withdrawn:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerPlace"
+          description: Answers to leave out, with everything below them.
+        pairs:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/InstancePair"
+          description: Instances that the reviewers named differently.
+    ResolutionInput:
+      type: object
+      description: Decisions laid over the agreed answers.
+      required:
+        - answers
+      properties:
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerChangeInput"
+          description: Chosen values. Set `baseRevision` to null.
+        withdrawn:
+          type:
+            - array
+            - "null"
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerPlaceInput"
+          description: Answers to leave out, with everything below them.
+        pairs:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/InstancePairInput"
+          description: Instances that the reviewers named differently.
+      additionalProperties: false
+    ResolveQueryRequest:
+      type: object
+      description: A query's resolution.
+      required:
+        - generation
+        - accept
+        - reply
+      properties:
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        accept:
+          type: boolean
+          description: Whether the gold answer needs a correction.
+        reply:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The reason.
       additionalProperties: false
     RetryableConflict:
       type: object
-      description: Busy. Many people work on this at once; this one has not had its turn. The draft is safe.
+      description: Busy. Too many requests are competing for the same records. The draft is safe.
       required:
         - type
         - title
@@ -16693,25 +25494,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: RetryableConflict
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -16725,10 +25526,67 @@ components:
           outcome: RetryableConflict
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    ReviewerProgress:
+      type: object
+      description: One reviewer's work.
+      required:
+        - reviewerId
+        - included
+        - excluded
+        - incomplete
+        - completed
+        - needsUpdating
+      properties:
+        reviewerId:
+          type: string
+          format: uuid
+          description: Who.
+        included:
+          type: integer
+          format: int64
+          description: Votes to include.
+        excluded:
+          type: integer
+          format: int64
+          description: Votes to exclude.
+        incomplete:
+          type: integer
+          format: int64
+          description: Sessions saved but not completed.
+        completed:
+          type: integer
+          format: int64
+          description: Completed sessions that count.
+        needsUpdating:
+          type: integer
+          format: int64
+          description: Votes and completed sessions that stopped counting after a publication.
+    RevisePolicyRequest:
+      type: object
+      description: A new policy for one publication.
+      required:
+        - publishedVersion
+        - baseGeneration
+        - policy
+      properties:
+        publishedVersion:
+          type: integer
+          format: int64
+          minimum: 2
+          description: The version whose policy is replaced.
+        baseGeneration:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The `policyGeneration` that the administrator looked at.
+        policy:
+          $ref: "#/components/schemas/PublicationPolicy"
+          description: "How work on earlier versions counts. Default: it keeps counting."
+      additionalProperties: false
     Role:
       type: string
       description: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work,
-        `queryReviewer` and `observer` read. A person may have several."
+        `queryReviewer` resolves queries on gold, `observer` reads. A person may have several."
       enum:
         - admin
         - reviewer
@@ -16737,7 +25595,7 @@ components:
         - observer
     RowReceipt:
       type: object
-      description: What became of one row.
+      description: One row's result.
       required:
         - index
         - result
@@ -16746,10 +25604,10 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The row's place in the request, from 0.
+          description: The row's zero-based index in the request.
         result:
           $ref: "#/components/schemas/RowResult"
-          description: What became of the row.
+          description: The row's result.
         studyId:
           type: string
           format: uuid
@@ -16759,7 +25617,7 @@ components:
           description: Why the row was refused.
     RowResult:
       type: string
-      description: What became of a row.
+      description: A row's result.
       enum:
         - added
         - matched
@@ -16780,7 +25638,7 @@ components:
         stage:
           type: string
           format: uuid
-          description: The stage the reviewer came by.
+          description: The stage the reviewer is working in.
         formVersion:
           type: integer
           format: int64
@@ -16800,7 +25658,7 @@ components:
           maxItems: 10000
           items:
             $ref: "#/components/schemas/AnswerChangeInput"
-          description: Only what changed. One place at most once.
+          description: The changed answers, each at most once.
         withdrawn:
           type:
             - array
@@ -16808,7 +25666,7 @@ components:
           maxItems: 10000
           items:
             $ref: "#/components/schemas/AnswerPlaceInput"
-          description: Places whose answers are taken back; of an instance or an option of a split question, with all below it.
+          description: Answer paths to withdraw. Withdrawing an instance or split option also withdraws its child answers.
         exposures:
           type:
             - array
@@ -16817,8 +25675,63 @@ components:
           items:
             type: string
             format: uuid
-          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
-            is passed over. An empty list says that there were none.
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
+      additionalProperties: false
+    SaveRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: What changed since `baseVersion`.
+      required:
+        - stage
+        - formVersion
+        - baseVersion
+        - draft
+        - answers
+      properties:
+        stage:
+          type: string
+          format: uuid
+          description: The stage the reviewer is working in.
+        formVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The published version the reviewer filled in.
+        baseVersion:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The `versionId` the changes were made from; null for the first version.
+        draft:
+          $ref: "#/components/schemas/DraftBaseOrNull"
+          description: The draft this was typed in. Null as long as nothing was autosaved.
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerChangeInput"
+          description: The changed answers, each at most once.
+        withdrawn:
+          type:
+            - array
+            - "null"
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerPlaceInput"
+          description: Answer paths to withdraw. Withdrawing an instance or split option also withdraws its child answers.
+        exposures:
+          type:
+            - array
+            - "null"
+          maxItems: 2000
+          items:
+            type: string
+            format: uuid
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
       additionalProperties: false
     ScreeningEntryView:
       type: object
@@ -16912,6 +25825,38 @@ components:
           maxLength: 2400
           x-max-bytes: 2400
           description: The `cursor` of the next page; null on the last.
+    ScreeningProgressOrNull:
+      type:
+        - object
+        - "null"
+      description: Studies by screening outcome.
+      required:
+        - untouched
+        - pending
+        - conflict
+        - included
+        - excluded
+      properties:
+        untouched:
+          type: integer
+          format: int64
+          description: No vote yet.
+        pending:
+          type: integer
+          format: int64
+          description: More votes are needed.
+        conflict:
+          type: integer
+          format: int64
+          description: The votes disagree and the study is not decided.
+        included:
+          type: integer
+          format: int64
+          description: Finally included.
+        excluded:
+          type: integer
+          format: int64
+          description: Finally excluded.
     ScreeningResult:
       type: string
       description: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide."
@@ -16990,13 +25935,13 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         changes:
           type: array
           maxItems: 20000
           items:
             $ref: "#/components/schemas/AnswerChangeView"
-          description: One entry for each place that differs.
+          description: One entry per changed answer.
     SessionReceipt:
       type: object
       description: The new version of the session.
@@ -17020,7 +25965,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         sessionId:
           type: string
           format: uuid
@@ -17036,7 +25981,7 @@ components:
           description: Versions of this session so far.
         state:
           $ref: "#/components/schemas/SessionState"
-          description: Where the work stands.
+          description: The session's state.
         formVersion:
           type: integer
           format: int64
@@ -17056,7 +26001,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Answers of the version, kept ones included.
+          description: The number of answers in the version, including unchanged ones.
         answers:
           type: array
           maxItems: 10000
@@ -17065,7 +26010,7 @@ components:
           description: The revision of each changed answer, in the request's order.
     SessionState:
       type: string
-      description: Where a reviewer's work stands.
+      description: The state of a session.
       enum:
         - savedIncomplete
         - completed
@@ -17075,7 +26020,7 @@ components:
       type:
         - string
         - "null"
-      description: Where a reviewer's work stands.
+      description: The state of a session.
       enum:
         - savedIncomplete
         - completed
@@ -17132,7 +26077,7 @@ components:
           description: Which command made it.
         state:
           $ref: "#/components/schemas/SessionState"
-          description: Where the session stands after it.
+          description: The resulting session state.
         formVersion:
           type: integer
           format: int64
@@ -17145,7 +26090,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         savedAt:
           type: string
           format: date-time
@@ -17154,18 +26099,18 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Answers of the version, kept ones included.
+          description: The number of answers in the version, including unchanged ones.
         changedCount:
           type: integer
           format: int64
           minimum: 0
-          description: Places that differ from the version it was made from.
+          description: The number of answers that differ from the base version.
         exposureClass:
           $ref: "#/components/schemas/ExposureClass"
           description: What the reviewer knew of others' answers when they saved.
     SessionVersionView:
       type: object
-      description: One version, whole.
+      description: One version with all its answers.
       required:
         - versionId
         - baseVersionId
@@ -17207,7 +26152,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         savedAt:
           type: string
           format: date-time
@@ -17220,7 +26165,7 @@ components:
           description: All answers of the version.
     SessionView:
       type: object
-      description: A session as it stands.
+      description: A session's current state.
       required:
         - sessionId
         - studyId
@@ -17275,7 +26220,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         exposureClass:
           $ref: "#/components/schemas/ExposureClassOrNull"
           description: What the reviewer knew of others' answers at the newest version; null before the first.
@@ -17302,17 +26247,33 @@ components:
         investigatorId:
           type: string
           format: uuid
-          description: Who. Their id is in every place that names a person.
+          description: The user's id.
         roles:
           type: array
           maxItems: 5
           items:
             $ref: "#/components/schemas/Role"
-          description: "All of them: what is not here is taken away. None: no member any more."
+          description: The full list of roles. An empty list removes the member.
       additionalProperties: false
+    SharedQuestion:
+      type: object
+      description: A question with one answer per reviewer and study across forms.
+      required:
+        - questionId
+        - formId
+      properties:
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The parent question's id.
+        formId:
+          type: string
+          format: uuid
+          description: Another form that has it.
     SizeLimitExceeded:
       type: object
-      description: Too large. There is more here than the service keeps in one place.
+      description: Too large. The request exceeds a size limit.
       required:
         - type
         - title
@@ -17327,25 +26288,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: SizeLimitExceeded
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17360,7 +26321,7 @@ components:
         etag:
           type: integer
           format: int64
-          description: Of the draft's content as it is.
+          description: The draft's current etag.
         writeSeq:
           type: integer
           format: int64
@@ -17374,18 +26335,18 @@ components:
         leaseGeneration:
           type: integer
           format: int64
-          description: As it is; what TakeOverDraft names.
+          description: The current lease generation, for TakeOverDraft.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when it is held.
+          description: When the lease expires.
       examples:
         - type: urn:evidenced:problem:size-limit-exceeded
           title: Too large
           status: 409
-          detail: This would be larger than a session may be.
+          detail: The request exceeds a size limit.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: SizeLimitExceeded
           retryable: false
@@ -17413,25 +26374,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StageCompleted
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17469,16 +26430,209 @@ components:
           maxLength: 1200
           x-max-bytes: 1200
           description: The `cursor` of the next page; null on the last.
+    StageProgress:
+      type: object
+      description: How far a stage is.
+      required:
+        - complete
+        - studies
+        - screening
+        - extraction
+        - reviewers
+      properties:
+        complete:
+          type: boolean
+          description: False while a recount or a backlog makes the numbers partial. Request them again shortly.
+        studies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that are not removed and, if the stage requires it, are included by the earlier profile.
+        screening:
+          $ref: "#/components/schemas/ScreeningProgressOrNull"
+          description: Null when the stage has no profile.
+        extraction:
+          $ref: "#/components/schemas/ExtractionProgressOrNull"
+          description: Null when the stage has no form.
+        reviewers:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReviewerProgress"
+          description: Reviewers with work on these studies, by id.
+    StageSettingsRequest:
+      type: object
+      description: The settings to change.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The stage's `settingsVersion` that the administrator looked at.
+        formId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The form to bind.
+        profileId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The screening profile to bind.
+        requiresInclude:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+        maxUnfinishedStudies:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 1000
+          description: How many unfinished studies one reviewer may hold.
+        sessionTimeoutMinutes:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 10080
+          description: "How long a claim lasts without a heartbeat. Default: 120."
+        suspendedGraceMinutes:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 10080
+          description: "How long a suspended claim is retained. Default: 120."
+        capacity:
+          $ref: "#/components/schemas/CapacityInputOrNull"
+          description: The bound form's new target and cap, in every stage that binds it.
+        clear:
+          type:
+            - array
+            - "null"
+          maxItems: 4
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."
+        force:
+          type:
+            - boolean
+            - "null"
+          description: Confirms a lower target or cap, which can cost reviewers their claims.
+      additionalProperties: false
+    StageSettingsRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: The settings to change.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The stage's `settingsVersion` that the administrator looked at.
+        formId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The form to bind.
+        profileId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The screening profile to bind.
+        requiresInclude:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+        maxUnfinishedStudies:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 1000
+          description: How many unfinished studies one reviewer may hold.
+        sessionTimeoutMinutes:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 10080
+          description: "How long a claim lasts without a heartbeat. Default: 120."
+        suspendedGraceMinutes:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 10080
+          description: "How long a suspended claim is retained. Default: 120."
+        capacity:
+          $ref: "#/components/schemas/CapacityInputOrNull"
+          description: The bound form's new target and cap, in every stage that binds it.
+        clear:
+          type:
+            - array
+            - "null"
+          maxItems: 4
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."
+        force:
+          type:
+            - boolean
+            - "null"
+          description: Confirms a lower target or cap, which can cost reviewers their claims.
+      additionalProperties: false
+    StageSource:
+      type: string
+      description: An `external` stage holds decisions made in another tool, and reviewers cannot work in it. The default is
+        `canonical`.
+      enum:
+        - canonical
+        - external
+    StageSourceOrNull:
+      type:
+        - string
+        - "null"
+      description: An `external` stage holds decisions made in another tool, and reviewers cannot work in it. The default is
+        `canonical`.
+      enum:
+        - canonical
+        - external
+        - null
     StageStatus:
       type: string
-      description: Where a stage stands.
+      description: The status of a stage.
       enum:
         - Active
         - Completing
         - Completed
     StageView:
       type: object
-      description: A stage with the settings in force.
+      description: A stage with its current settings.
       required:
         - id
         - name
@@ -17497,15 +26651,15 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What people call it.
+          description: The display name.
         version:
           type: integer
           format: int64
           minimum: 1
-          description: Counted up with each change of the record.
+          description: Incremented with each change to the record.
         status:
           $ref: "#/components/schemas/StageStatus"
-          description: Where the stage stands.
+          description: The stage's status.
         settingsVersion:
           type: integer
           format: int64
@@ -17521,13 +26675,12 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: "Kept for a later version, without effect yet: a place is held until its reviewer withdraws or an
-            administrator frees it. 120 unless given."
+          description: "How long a claim lasts without a heartbeat. Default: 120."
         suspendedGraceMinutes:
           type: integer
           format: int64
           minimum: 0
-          description: Kept for a later version, without effect yet. 120 unless given.
+          description: "How long a suspended claim is retained. Default: 120."
         profileId:
           type: string
           format: uuid
@@ -17542,6 +26695,12 @@ components:
           minimum: 0
           maximum: 1000
           description: "How many unfinished studies one reviewer may hold in the stage. 0 or left out: no limit."
+        source:
+          $ref: "#/components/schemas/StageSource"
+          description: The file's source, as given at import.
+        hasExternalData:
+          type: boolean
+          description: A bulk update has committed decisions for this stage.
     StaleAnswer:
       type: object
       description: One answer that was changed elsewhere.
@@ -17555,7 +26714,7 @@ components:
           description: The question's id.
         path:
           type: array
-          description: Where the answer stands, from the top. Left out at the top itself.
+          description: The answer path, outermost step first. Omitted at the top level.
           items:
             $ref: "#/components/schemas/PathStep"
         declared:
@@ -17569,17 +26728,17 @@ components:
                 - string
                 - "null"
               format: uuid
-              description: The revision it was changed from; of a Fix, the one it was to move to.
+              description: The base revision; for Fix, the requested revision.
             value:
               $ref: "#/components/schemas/AnswerValue"
             notes:
               type: string
-              description: The remark beside it.
+              description: The answer's note.
         current:
           type:
             - object
             - "null"
-          description: What is there now; null when nothing is.
+          description: The current answer, or null.
           required:
             - revision
             - value
@@ -17592,10 +26751,10 @@ components:
               $ref: "#/components/schemas/AnswerValue"
             notes:
               type: string
-              description: The remark beside it.
+              description: The answer's note.
     StaleAutosave:
       type: object
-      description: The session has moved on. The session was saved in another tab meanwhile. What was typed here is kept beside it.
+      description: The session has a newer version. Another tab saved the session. The changes are stored as a conflict copy.
       required:
         - type
         - title
@@ -17613,25 +26772,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StaleAutosave
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17641,11 +26800,11 @@ components:
             - string
             - "null"
           format: uuid
-          description: "Where what was sent is kept. Null: nothing was kept; the client has it."
+          description: The conflict copy that stores the request's content. If null, the client must keep the content.
         etag:
           type: integer
           format: int64
-          description: Of the draft's content as it is.
+          description: The draft's current etag.
         writeSeq:
           type: integer
           format: int64
@@ -17659,24 +26818,24 @@ components:
         leaseGeneration:
           type: integer
           format: int64
-          description: As it is; what TakeOverDraft names.
+          description: The current lease generation, for TakeOverDraft.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when it is held.
+          description: When the lease expires.
         current:
           type:
             - string
             - "null"
           format: uuid
-          description: The session's version as it is now.
+          description: The session's current version.
       examples:
         - type: urn:evidenced:problem:stale-autosave
-          title: The session has moved on
+          title: The session has a newer version
           status: 409
-          detail: A newer version of this session was saved. What you typed is kept beside it.
+          detail: A newer version of this session was saved. Your changes are stored as a conflict copy.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StaleAutosave
           retryable: false
@@ -17690,8 +26849,8 @@ components:
           leaseExpiresAt: 2026-03-01T10:01:30.000Z
     StaleBase:
       type: object
-      description: Something you built on has changed. Somebody, perhaps the same person in another tab, changed what this
-        change was made from. Nothing was lost and nothing was written.
+      description: The base version has changed. Another user or tab changed the data that this request was based on. The
+        change was not applied.
       required:
         - type
         - title
@@ -17707,25 +26866,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StaleBase
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17739,14 +26898,26 @@ components:
             - profile
             - profileVersion
             - batchPlan
+            - gold
+            - inputs
+            - task
+            - queryTarget
             - answers
             - formVersion
             - draft
             - draftSequence
             - draftLease
             - form
+            - policy
+            - settings
             - metadata
-          description: Which base moved.
+          description: Which base changed.
+        reason:
+          type: string
+          enum:
+            - goldChanged
+            - inputsChanged
+          description: With the bases `gold` and `inputs`.
         declared:
           type:
             - string
@@ -17758,10 +26929,10 @@ components:
             - string
             - integer
             - "null"
-          description: "The base as it is now. Null: there is none."
+          description: The current base, or null.
         answers:
           type: array
-          description: With base `answers`, both values of each answer in the way.
+          description: With base `answers`, both values of each conflicting answer.
           items:
             $ref: "#/components/schemas/StaleAnswer"
         copyId:
@@ -17769,11 +26940,11 @@ components:
             - string
             - "null"
           format: uuid
-          description: "Where what was sent is kept. Null: nothing was kept; the client has it."
+          description: The conflict copy that stores the request's content. If null, the client must keep the content.
         etag:
           type: integer
           format: int64
-          description: Of the draft's content as it is.
+          description: The draft's current etag.
         writeSeq:
           type: integer
           format: int64
@@ -17787,19 +26958,18 @@ components:
         leaseGeneration:
           type: integer
           format: int64
-          description: As it is; what TakeOverDraft names.
+          description: The current lease generation, for TakeOverDraft.
         leaseExpiresAt:
           type:
             - string
             - "null"
           format: date-time
-          description: Until when it is held.
+          description: When the lease expires.
       examples:
         - type: urn:evidenced:problem:stale-base
-          title: Something you built on has changed
+          title: The base version has changed
           status: 409
-          detail: What your change was based on has changed since you loaded it. Your draft is kept; compare the two and save
-            again.
+          detail: The data has changed since you loaded it. Your draft is kept; compare the two versions and save again.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StaleBase
           retryable: false
@@ -17809,7 +26979,7 @@ components:
           current: d4e5f607-1829-8a3b-84d5-e6f708192a3b
     Standing:
       type: string
-      description: "What a reviewer's entry counts for: `qualifying` fills the target."
+      description: How a reviewer's entry counts. Only `qualifying` counts towards the target.
       enum:
         - qualifying
         - needsUpdating
@@ -17818,7 +26988,7 @@ components:
         - notApplicable
     StepLocked:
       type: object
-      description: Not open yet. This study is not so far yet.
+      description: Not open yet. The study has not reached this step.
       required:
         - type
         - title
@@ -17833,25 +27003,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StepLocked
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17886,25 +27056,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StoreCorrupt
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17913,13 +27083,13 @@ components:
         - type: urn:evidenced:problem:store-corrupt
           title: A stored record cannot be read
           status: 503
-          detail: A stored record is not what was written. Nothing was changed; an operator has to look at it.
+          detail: A stored record is corrupt. Nothing was changed; contact the operator.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StoreCorrupt
           retryable: false
     StoreFull:
       type: object
-      description: The store is full. The service has no room left to save. The draft is safe.
+      description: The store is full. The store is out of disk space. The draft is safe.
       required:
         - type
         - title
@@ -17934,25 +27104,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StoreFull
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -17982,25 +27152,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 503
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: StoreUnavailable
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: true
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -18015,7 +27185,7 @@ components:
           retryable: true
     StudyLabel:
       type: object
-      description: What a column of the imported file said of the study.
+      description: A column stored from the imported file.
       required:
         - name
         - value
@@ -18029,7 +27199,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: What it said.
+          description: The cell's value.
     StudyPage:
       type: object
       description: One page of studies.
@@ -18052,7 +27222,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     StudyReceipt:
       type: object
-      description: The study after this.
+      description: The updated study.
       required:
         - commandId
         - stamp
@@ -18067,7 +27237,7 @@ components:
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         id:
           type: string
           format: uuid
@@ -18081,7 +27251,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: How often its fields were corrected.
+          description: The number of corrections to the study's fields.
     StudyRow:
       type: object
       description: One study as a source lists it. A title or an identifier is needed.
@@ -18111,7 +27281,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: Where it appeared.
+          description: The journal's name.
         customId:
           type: string
           maxLength: 400
@@ -18121,7 +27291,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: The DOI, normalised in what is read, in any of its spellings in what is sent.
+          description: The DOI. Requests accept any common spelling; responses are normalised.
         pmid:
           type: string
           maxLength: 200
@@ -18136,12 +27306,12 @@ components:
           type: string
           maxLength: 4000
           x-max-bytes: 4000
-          description: Where it can be found.
+          description: The study's URL.
         pdfRelativePath:
           type: string
           maxLength: 1000
           x-max-bytes: 1000
-          description: Where the full text lies, relative to the project's library.
+          description: The path of the full text, relative to the project's library.
         volume:
           type: string
           maxLength: 400
@@ -18201,7 +27371,7 @@ components:
             - "null"
           maxLength: 400
           x-max-bytes: 400
-          description: Where it appeared.
+          description: The journal's name.
         customId:
           type:
             - string
@@ -18215,7 +27385,7 @@ components:
             - "null"
           maxLength: 400
           x-max-bytes: 400
-          description: The DOI, normalised in what is read, in any of its spellings in what is sent.
+          description: The DOI. Requests accept any common spelling; responses are normalised.
         pmid:
           type:
             - string
@@ -18236,14 +27406,14 @@ components:
             - "null"
           maxLength: 4000
           x-max-bytes: 4000
-          description: Where it can be found.
+          description: The study's URL.
         pdfRelativePath:
           type:
             - string
             - "null"
           maxLength: 1000
           x-max-bytes: 1000
-          description: Where the full text lies, relative to the project's library.
+          description: The path of the full text, relative to the project's library.
         volume:
           type:
             - string
@@ -18292,11 +27462,11 @@ components:
           type: integer
           format: int64
           minimum: 1
-          description: Counted up with each change of the record.
+          description: Incremented with each change to the record.
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
-          description: When, in the order of everything written. A decimal number in a string.
+          description: A hybrid logical clock value, as a decimal string.
         title:
           type:
             - string
@@ -18324,7 +27494,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: Where it appeared.
+          description: The journal's name.
         customId:
           type: string
           maxLength: 400
@@ -18334,7 +27504,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: The DOI, normalised in what is read, in any of its spellings in what is sent.
+          description: The DOI. Requests accept any common spelling; responses are normalised.
         pmid:
           type: string
           maxLength: 40
@@ -18349,12 +27519,12 @@ components:
           type: string
           maxLength: 4000
           x-max-bytes: 4000
-          description: Where it can be found.
+          description: The study's URL.
         pdfRelativePath:
           type: string
           maxLength: 1000
           x-max-bytes: 1000
-          description: Where the full text lies, relative to the project's library.
+          description: The path of the full text, relative to the project's library.
         volume:
           type: string
           maxLength: 400
@@ -18380,12 +27550,21 @@ components:
           maxItems: 50
           items:
             $ref: "#/components/schemas/StudyLabel"
-          description: Columns of the file it came from, carried along unread.
+          description: Columns of the imported file, stored without interpretation.
         metadataVersion:
           type: integer
           format: int64
           minimum: 0
-          description: How often its fields were corrected.
+          description: The number of corrections to the study's fields.
+        bulkUpdateLock:
+          $ref: "#/components/schemas/BulkLock"
+          description: Present while a bulk update has locked the study. Its fields may still be rolled back.
+        externalDecisions:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/ExternalDecision"
+          description: Screening decisions made in another tool. Shown only to those who may see other reviewers' work.
         forms:
           type: array
           maxItems: 64
@@ -18403,7 +27582,7 @@ components:
           description: Who is on the study now. Left out when nobody is.
     TakeOverDraftRequest:
       type: object
-      description: Which tab takes over, and what it saw.
+      description: The new holder and the lease generation it saw.
       required:
         - holder
         - leaseGeneration
@@ -18416,8 +27595,230 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: As the person saw it.
+          description: The lease generation the user saw.
       additionalProperties: false
+    TaskHeld:
+      type: object
+      description: Held by somebody else. Somebody else is working on this task.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:task-held
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: A fixed summary of the outcome.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status.
+        detail:
+          type: string
+          description: A message for the user.
+        instance:
+          type: string
+          description: The request id, as it appears in the log.
+        outcome:
+          type: string
+          const: TaskHeld
+          description: The error type. Clients should branch on this.
+        retryable:
+          type: boolean
+          const: false
+          description: Whether the same request may succeed later.
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:task-held
+          title: Held by somebody else
+          status: 409
+          detail: Another person is working on this task.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: TaskHeld
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    TaskPage:
+      type: object
+      description: A page of tasks.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/TaskView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    TaskReceipt:
+      type: object
+      description: The task after the command.
+      required:
+        - commandId
+        - stamp
+        - task
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        task:
+          $ref: "#/components/schemas/TaskViewOrNull"
+          description: Null when NextTask found none.
+        draftEtag:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The etag of the caller's draft; 0 before the first.
+    TaskState:
+      type: string
+      description: "`waiting`: too few qualifying sessions. `open`: needs a reconciler. `reconciled`: gold is up to date."
+      enum:
+        - waiting
+        - open
+        - reconciled
+    TaskView:
+      type: object
+      description: The reconciliation of one study's form.
+      required:
+        - studyId
+        - formId
+        - state
+        - generation
+        - goldId
+        - versionId
+        - openQueries
+        - reviewRequested
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        formId:
+          type: string
+          format: uuid
+          description: The form's id.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        state:
+          $ref: "#/components/schemas/TaskState"
+          description: What it needs.
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        claim:
+          $ref: "#/components/schemas/EditorClaim"
+          description: Who is editing it.
+        assignment:
+          $ref: "#/components/schemas/Assignment"
+          description: Whom it is reserved for.
+        goldId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The gold snapshot.
+        versionId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The last Save or Complete.
+        openQueries:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of open queries.
+        reviewRequested:
+          type: boolean
+          description: A requested review is outstanding.
+    TaskViewOrNull:
+      type:
+        - object
+        - "null"
+      description: The reconciliation of one study's form.
+      required:
+        - studyId
+        - formId
+        - state
+        - generation
+        - goldId
+        - versionId
+        - openQueries
+        - reviewRequested
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        formId:
+          type: string
+          format: uuid
+          description: The form's id.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        state:
+          $ref: "#/components/schemas/TaskState"
+          description: What it needs.
+        generation:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The generation of the editor claim.
+        claim:
+          $ref: "#/components/schemas/EditorClaim"
+          description: Who is editing it.
+        assignment:
+          $ref: "#/components/schemas/Assignment"
+          description: Whom it is reserved for.
+        goldId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The gold snapshot.
+        versionId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The last Save or Complete.
+        openQueries:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of open queries.
+        reviewRequested:
+          type: boolean
+          description: A requested review is outstanding.
     Unauthenticated:
       type: object
       description: Sign in first. The person has to sign in again.
@@ -18435,25 +27836,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 401
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: Unauthenticated
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -18468,7 +27869,7 @@ components:
           retryable: false
     UnsupportedMediaType:
       type: object
-      description: Unsupported media type. A fault of the client, not of the person.
+      description: Unsupported media type. The client has a bug.
       required:
         - type
         - title
@@ -18483,25 +27884,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 415
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: UnsupportedMediaType
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -18516,7 +27917,7 @@ components:
           retryable: false
     UpgradeRequest:
       type: object
-      description: Which published version the session goes to.
+      description: The form version to upgrade to.
       required:
         - stage
         - baseVersion
@@ -18526,14 +27927,14 @@ components:
         stage:
           type: string
           format: uuid
-          description: The stage the reviewer came by.
+          description: The stage the reviewer is working in.
         baseVersion:
           type: string
           format: uuid
           description: The `versionId` the changes were made from.
         draft:
           $ref: "#/components/schemas/DraftBaseOrNull"
-          description: The draft that was typed beside it. Null as long as nothing was autosaved.
+          description: The session's draft. Null if nothing was autosaved.
         formVersion:
           type: integer
           format: int64
@@ -18547,12 +27948,50 @@ components:
           items:
             type: string
             format: uuid
-          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
-            is passed over. An empty list says that there were none.
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
+      additionalProperties: false
+    UpgradeRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: The form version to upgrade to.
+      required:
+        - stage
+        - baseVersion
+        - draft
+        - formVersion
+      properties:
+        stage:
+          type: string
+          format: uuid
+          description: The stage the reviewer is working in.
+        baseVersion:
+          type: string
+          format: uuid
+          description: The `versionId` the changes were made from.
+        draft:
+          $ref: "#/components/schemas/DraftBaseOrNull"
+          description: The session's draft. Null if nothing was autosaved.
+        formVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The published version, as the person was shown it.
+        exposures:
+          type:
+            - array
+            - "null"
+          maxItems: 2000
+          items:
+            type: string
+            format: uuid
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
       additionalProperties: false
     ValidationError:
       type: object
-      description: One thing that is wrong.
+      description: One validation error.
       required:
         - pointer
         - code
@@ -18560,12 +27999,12 @@ components:
       properties:
         pointer:
           type: string
-          description: A JSON pointer into the request's body; empty when the whole is meant.
+          description: A JSON pointer into the request body; empty for the whole body.
         code:
           $ref: "#/components/schemas/ErrorCode"
         message:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         question:
           type:
             - string
@@ -18573,7 +28012,7 @@ components:
           description: The question's id.
         path:
           type: array
-          description: Where the answer stands, from the top.
+          description: The answer path, outermost step first.
           items:
             $ref: "#/components/schemas/PathStep"
         rule:
@@ -18583,28 +28022,28 @@ components:
           type:
             - string
             - "null"
-          description: What the rule asks for.
+          description: The expected value.
         found:
           type:
             - string
             - "null"
-          description: What is there, at most 200 bytes of it.
+          description: The actual value, truncated to 200 bytes.
         row:
           type: integer
-          description: "In a file: the row, as a person finds it; in RIS the line the record begins on."
+          description: For a file, the row number; in RIS, the record's first line.
         column:
           type: string
-          description: "In a file: the column, or the tag, as it is spelt there."
+          description: For a file, the column name or tag.
         candidates:
           type: string
-          description: "With `ambiguousDelimiter`: the characters that would do."
+          description: With `ambiguousDelimiter`, the possible delimiters.
         studyId:
           type: string
           format: uuid
           description: "With `heldByAnotherStudy`: which study."
     ValidationFailed:
       type: object
-      description: Some answers need attention. Some places need attention; nothing was saved.
+      description: Some answers need attention. Some values are invalid; nothing was saved.
       required:
         - type
         - title
@@ -18621,25 +28060,25 @@ components:
           description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
         title:
           type: string
-          description: The outcome in a few words, the same every time.
+          description: A fixed summary of the outcome.
         status:
           type: integer
           const: 409
-          description: The HTTP status again.
+          description: The HTTP status.
         detail:
           type: string
-          description: A sentence to show to the person.
+          description: A message for the user.
         instance:
           type: string
-          description: The request, for the operator's log.
+          description: The request id, as it appears in the log.
         outcome:
           type: string
           const: ValidationFailed
-          description: What happened. Decide by this.
+          description: The error type. Clients should branch on this.
         retryable:
           type: boolean
           const: false
-          description: May the same request succeed later?
+          description: Whether the same request may succeed later.
         commandId:
           type: string
           format: uuid
@@ -18650,10 +28089,10 @@ components:
         errorCount:
           type: integer
           minimum: 1
-          description: How many there are; `errors` has at most 1,000.
+          description: The total number of errors; `errors` lists at most 1,000.
         errors:
           type: array
-          description: One for each place.
+          description: The validation errors.
           minItems: 1
           maxItems: 1000
           items:
@@ -18662,7 +28101,7 @@ components:
         - type: urn:evidenced:problem:validation-failed
           title: Some answers need attention
           status: 409
-          detail: "Nothing was saved: see `errors` for each place and what was expected."
+          detail: "Nothing was saved: see `errors` for details."
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: ValidationFailed
           retryable: false
@@ -18685,16 +28124,16 @@ components:
         - exclude
     VerificationLine:
       type: object
-      description: A finding, or, the last line, the summary.
+      description: A finding, or the summary on the last line.
       properties:
         check:
           $ref: "#/components/schemas/IntegrityCheck"
-          description: What was looked at.
+          description: The name of the check.
         record:
           type: string
           maxLength: 60
           x-max-bytes: 60
-          description: What kind of record.
+          description: The record type.
         id:
           type: string
           format: uuid
@@ -18703,18 +28142,18 @@ components:
           type: string
           maxLength: 200
           x-max-bytes: 200
-          description: What should be there.
+          description: The expected value.
         found:
           type: string
           maxLength: 200
           x-max-bytes: 200
-          description: What is there.
+          description: The actual value.
         summary:
           $ref: "#/components/schemas/VerificationSummary"
-          description: What was looked at; the last line has it.
+          description: Counts of the checked records. Only on the last line.
     VerificationSummary:
       type: object
-      description: What was looked at, and how much did not fit.
+      description: Counts of checked records and findings.
       required:
         - forms
         - stages
@@ -18762,29 +28201,37 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Answers, each time one was changed.
+          description: Answer revisions.
         exposures:
           type: integer
           format: int64
           minimum: 0
-          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
-            is passed over. An empty list says that there were none.
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
         operations:
           type: integer
           format: int64
           minimum: 0
-          description: Imports and their undoing.
+          description: Background operations.
         findings:
           type: integer
           format: int64
           minimum: 0
-          description: Things that do not fit, shown or not.
+          description: The total number of findings, including those not listed.
         shown:
           type: integer
           format: int64
           minimum: 0
           maximum: 1000
-          description: How many of them were shown.
+          description: The number of findings listed.
+        warnings:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            maxLength: 300
+            x-max-bytes: 300
+          description: "Consistent but suspect: different questions that share one answer."
     VersionKind:
       type: string
       description: Which command made a version.
@@ -18794,6 +28241,29 @@ components:
         - Fix
         - Withdraw
         - Upgrade
+    VersionPolicy:
+      type: object
+      description: The policy of one publication.
+      required:
+        - seq
+        - completed
+        - incomplete
+        - overridesEarlier
+      properties:
+        seq:
+          type: integer
+          format: int64
+          minimum: 2
+          description: The published version.
+        completed:
+          $ref: "#/components/schemas/CompletedPolicy"
+          description: For completed sessions, or votes, on earlier versions.
+        incomplete:
+          $ref: "#/components/schemas/IncompletePolicy"
+          description: "For incomplete sessions on earlier versions. Default: `keep`."
+        overridesEarlier:
+          type: boolean
+          description: Replaces the policies of earlier publications. Otherwise the strictest applies.
     VoteOrNull:
       type:
         - object
@@ -18837,7 +28307,7 @@ components:
         stage:
           type: string
           format: uuid
-          description: The stage the reviewer came by.
+          description: The stage the reviewer is working in.
         baseVersion:
           type: string
           format: uuid
@@ -18853,8 +28323,40 @@ components:
           items:
             type: string
             format: uuid
-          description: Revisions of others the reviewer was shown since `baseVersion`. Recorded; what is no revision of this study
-            is passed over. An empty list says that there were none.
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
+      additionalProperties: false
+    WithdrawRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: Which version is withdrawn.
+      required:
+        - stage
+        - baseVersion
+        - draft
+      properties:
+        stage:
+          type: string
+          format: uuid
+          description: The stage the reviewer is working in.
+        baseVersion:
+          type: string
+          format: uuid
+          description: The `versionId` the changes were made from.
+        draft:
+          $ref: "#/components/schemas/DraftBaseOrNull"
+          description: The draft this was typed in. Null when nothing was autosaved.
+        exposures:
+          type:
+            - array
+            - "null"
+          maxItems: 2000
+          items:
+            type: string
+            format: uuid
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
       additionalProperties: false
     WorkPage:
       type: object
@@ -18916,7 +28418,7 @@ components:
           description: The stage it was last worked on through.
         state:
           $ref: "#/components/schemas/SessionState"
-          description: Where the work stands.
+          description: The session's state.
         hasDraft:
           type: boolean
           description: It has unsaved answers.
@@ -18924,6 +28426,22 @@ components:
           type: boolean
           description: A publication requires it to be updated.
   parameters:
+    Change:
+      name: change
+      in: path
+      required: true
+      description: The change request's id.
+      schema:
+        type: string
+        format: uuid
+    Concern:
+      name: concern
+      in: path
+      required: true
+      description: The query's id.
+      schema:
+        type: string
+        format: uuid
     Copy:
       name: copy
       in: path
@@ -18935,13 +28453,13 @@ components:
     Cursor:
       name: cursor
       in: query
-      description: The `next` of the page before. Opaque.
+      description: The opaque `next` value of the previous page.
       schema:
         type: string
     Delimiter:
       name: delimiter
       in: query
-      description: What separates the cells of a `text/csv` file. Needed only when its first row leaves several possible.
+      description: The delimiter of a `text/csv` file. Needed only if the header is ambiguous.
       schema:
         type: string
         enum:
@@ -18951,7 +28469,7 @@ components:
     DryRun:
       name: dryRun
       in: query
-      description: "`true`: all is read and judged, and nothing is added."
+      description: "`true`: validate without changing anything."
       schema:
         type: boolean
         default: false
@@ -18970,41 +28488,40 @@ components:
       schema:
         type: string
         format: uuid
-      description: "A UUID the client makes up, of any version but 8: new for each command, the same when a command is sent again."
+      description: A client-generated UUID of any version except 8. Use a new one per command and the same one for retries.
       example: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     IfMatch:
       name: If-Match
       in: header
       schema:
         type: string
-      description: "The `ETag` of what is to be changed, as the client last saw it: 412 when it is another one by now. At most
-        1 KiB, once."
+      description: The last `ETag` the client saw. The response is 412 if it has changed. One header, at most 1 KiB.
       example: '"7"'
     IfNoneMatch:
       name: If-None-Match
       in: header
       schema:
         type: string
-      description: "The `ETag` of what the client has: a 304 says that it is still so."
+      description: The cached `ETag`. The response is 304 if it is current.
     IfNoneThere:
       name: If-None-Match
       in: header
       schema:
         type: string
-      description: "`*`: only when there is none yet; 412 when there is. One of this and `If-Match` is needed, else 428."
+      description: "`*`: create only; 412 if the resource exists. A request without this or `If-Match` gets 428."
       example: "*"
     Investigator:
       name: investigator
       in: path
       required: true
-      description: The reviewer's id, as `reviewerId` has it.
+      description: The reviewer's id (`reviewerId`).
       schema:
         type: string
         format: uuid
     Label:
       name: label
       in: query
-      description: The name of a column to keep beside each study, as it stands there. May be given several times.
+      description: The name of a column to store unchanged with each study. Repeatable.
       schema:
         type: array
         maxItems: 50
@@ -19016,7 +28533,7 @@ components:
     Limit:
       name: limit
       in: query
-      description: The most items on the page.
+      description: Maximum number of items on the page.
       schema:
         type: integer
         minimum: 1
@@ -19039,14 +28556,14 @@ components:
     PoolStage:
       name: stage
       in: query
-      description: Only studies of this stage's pool. Goes with `state`.
+      description: Only studies in this stage's pool. Requires `state`.
       schema:
         type: string
         format: uuid
     PoolState:
       name: state
       in: query
-      description: Only studies in this state there. Goes with `stage`.
+      description: Only studies in this state. Requires `stage`.
       schema:
         $ref: "#/components/schemas/PoolState"
     Prefer:
@@ -19054,8 +28571,7 @@ components:
       in: header
       schema:
         type: string
-      description: "`wait=N`: the answer may take up to N seconds (at most 30), and is that of the finished work when it is
-        done by then. Anything else is ignored."
+      description: "`wait=N`: wait up to N seconds (at most 30) for the operation to finish. Other preferences are ignored."
       example: wait=10
     Profile:
       name: profile
@@ -19076,7 +28592,7 @@ components:
     Result:
       name: result
       in: query
-      description: "Only rows of this result. Left out: those that did not go as the file said: refused, matched, stayed, empty."
+      description: "Only rows with this result. Default: refused, matched, stayed and empty rows."
       schema:
         $ref: "#/components/schemas/RowResult"
     Session:
@@ -19090,15 +28606,15 @@ components:
     SkipRefused:
       name: skipRefused
       in: query
-      description: "`true`: what is refused is left out and listed; else one refused row refuses all."
+      description: "`true`: skip and list refused rows. Otherwise one refused row fails the import."
       schema:
         type: boolean
         default: false
     Source:
       name: source
       in: query
-      description: "Where the file comes from, as `Embase, 2026-03-01`. The operation keeps it beside its counts: how many
-        records each database gave, and how many of them were there already."
+      description: The file's source, such as `Embase, 2026-03-01`. Stored with the counts, to report records and matches per
+        database.
       schema:
         type: string
     Spreadsheet:
@@ -19186,14 +28702,14 @@ components:
           schema:
             $ref: "#/components/schemas/NotFound"
     NotModified:
-      description: It is what the client has.
+      description: Not modified.
       headers:
         ETag:
           $ref: "#/components/headers/ETag"
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
     PreconditionFailed:
-      description: It has changed.
+      description: Precondition failed.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
@@ -19312,6 +28828,7 @@ components:
       description: |-
         - `StoreUnavailable`: The store is unavailable.
         - `Draining`: Shutting down.
+        - `ClockDrift`: The clock is wrong.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
@@ -19323,11 +28840,13 @@ components:
             oneOf:
               - $ref: "#/components/schemas/StoreUnavailable"
               - $ref: "#/components/schemas/Draining"
+              - $ref: "#/components/schemas/ClockDrift"
             discriminator:
               propertyName: outcome
               mapping:
                 StoreUnavailable: "#/components/schemas/StoreUnavailable"
                 Draining: "#/components/schemas/Draining"
+                ClockDrift: "#/components/schemas/ClockDrift"
     UnsupportedMediaType:
       description: Unsupported media type.
       headers:
@@ -19343,7 +28862,7 @@ components:
       schema:
         type: string
     AskAgain:
-      description: Seconds after which it is worth asking again; there while it is under way.
+      description: Seconds until the next poll. Present while the operation runs.
       schema:
         type: integer
         minimum: 1
@@ -19352,24 +28871,24 @@ components:
       schema:
         type: string
     ETag:
-      description: Of this answer; for `If-None-Match` and, where it is taken, `If-Match`.
+      description: For `If-None-Match` and, where supported, `If-Match`.
       schema:
         type: string
     ETagOfOnePiece:
-      description: Of this answer; for `If-None-Match`. Only of one small enough to come in one piece.
+      description: For `If-None-Match`. Present only if the response is not streamed.
       schema:
         type: string
     IdempotencyReplayed:
-      description: "`true` when the command took effect before and this is the answer it had then."
+      description: "`true` when this is the stored response of an earlier request."
       schema:
         type: string
         const: "true"
     Location:
-      description: Where the operation is to be read.
+      description: The URL of the operation.
       schema:
         type: string
     PreferenceApplied:
-      description: "How long the answer could have taken: `wait=N`. There when the client preferred to wait."
+      description: "The applied `wait=N`, if the client sent `Prefer: wait`."
       schema:
         type: string
     RequestId:
@@ -19377,7 +28896,7 @@ components:
       schema:
         type: string
     RetryAfter:
-      description: Seconds to wait; there when `retryable` is true.
+      description: Seconds to wait. Present when `retryable` is true.
       schema:
         type: integer
         minimum: 1
