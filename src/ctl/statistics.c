@@ -17,8 +17,10 @@ static enum evd_ctl_exit show_progress(struct evd_ctl *ctl) {
     struct evd_ctl_answer response;
     enum evd_ctl_exit status = request(ctl, EVD_CTL_PATH_PROGRESS, &response);
     if (status != EVD_CTL_DONE) return status;
-    evd_ctl_show_object(ctl, response.json, (const char *const[]){"reviewers", NULL});
-    evd_ctl_show_table(ctl, json_object_get(response.json, "reviewers"), columns, sizeof columns / sizeof *columns);
+    if (!evd_ctl_print_json(ctl, &response)) {
+        evd_ctl_show_object(ctl, response.json, (const char *const[]){"reviewers", NULL});
+        evd_ctl_show_table(ctl, json_object_get(response.json, "reviewers"), columns, sizeof columns / sizeof *columns);
+    }
     evd_ctl_answer_done(&response);
     return EVD_CTL_DONE;
 }
@@ -33,7 +35,8 @@ static enum evd_ctl_exit recount(struct evd_ctl *ctl) {
     struct evd_ctl_answer response;
     enum evd_ctl_exit status = request(ctl, EVD_CTL_PATH_REBUILD_PROGRESS, &response);
     if (status != EVD_CTL_DONE) return status;
-    evd_ctl_show_object(ctl, response.json, (const char *const[]){"commandId", "stamp", "version", NULL});
+    if (!evd_ctl_print_json(ctl, &response))
+        evd_ctl_show_object(ctl, response.json, (const char *const[]){"commandId", "stamp", "version", NULL});
     evd_ctl_answer_done(&response);
     return EVD_CTL_DONE;
 }
