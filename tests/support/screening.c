@@ -106,7 +106,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_duplicate_unit, 1, 29, json_of(DUPLICATE, stage.text, base.text));
     step(&run, &evd_command_list_work, 1, 6, NULL);
     step(&run, &evd_command_list_conflicts, 0, 5, NULL);
-    step(&run, &evd_command_adjudicate, 0, 16, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
+    step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
     step(&run, &evd_command_get_progress, 0, 6, NULL);
