@@ -1,6 +1,6 @@
 // A reconciler's side of one task.
 import type { Caller, Schemas } from './caller.js';
-import type { Review } from './review.js';
+import { Review } from './review.js';
 import { body } from './screening.js';
 
 export const taskPath = (review: Review, study?: string) => review.session(study).replace(/\/session$/, '');
@@ -22,3 +22,12 @@ export async function reconcile(person: Caller, path: string, resolution: object
 
 export const approve = async (review: Review, dryRun = false) =>
   (await body(review.admin.finish(`${review.path}/forms/${review.form}/tasks/approve`, { body: { dryRun } }))).result.approval;
+
+/** Approve a study in a new project that `reader` may reconcile in, and return the path of its gold. */
+export async function someGold(review: Review, reader: Caller): Promise<string> {
+  const other = await Review.ready(review.daemon, 1, { target: 1 });
+  await body(other.admin.post(`${other.path}/members`, { investigatorId: reader.id, roles: ['reviewer', 'reconciler'] }));
+  await body(reader.post(`${other.session()}/complete`, other.body({ randomised: false })));
+  await approve(other);
+  return `${taskPath(other)}/gold`;
+}
