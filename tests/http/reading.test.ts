@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { Caller, newKey, ok } from './support/caller.js';
 import { operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
+import { someGold } from './support/gold.js';
 import { Review } from './support/review.js';
 import { readdirSync } from 'node:fs';
 
@@ -146,7 +147,7 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
   const { tab, ids } = await review.worked(anna);
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
-    const at = review.filled(path, ids);
+    const at = operation.operationId === 'getGold' ? await someGold(review, anna) : review.filled(path, ids);
     const first = await anna.get(at);
     assert.equal(first.status, 200, `${operation.operationId}: ${first.text}`);
     const etag = first.headers.get('etag')!;
