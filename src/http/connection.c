@@ -49,6 +49,7 @@ static void end(struct evd_http_server *server, void **context) {
         pthread_mutex_lock(&server->mutex);
         *connection->link = connection->next;
         if (connection->next != NULL) connection->next->link = connection->link;
+        if (server->connections == NULL) pthread_cond_broadcast(&server->drained);
         pthread_mutex_unlock(&server->mutex);
         free(connection);
         *context = NULL;

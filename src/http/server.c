@@ -136,10 +136,25 @@ static void drain(struct evd_http_server *server) {
     pthread_mutex_unlock(&server->mutex);
 }
 
+/* libmicrohttpd 0.9.75 can crash if it is stopped while it builds an error response of its own, so its threads first
+ * get time to drop the connections that were cut. */
+static void await_disconnects(struct evd_http_server *server) {
+    struct timespec until;
+    clock_gettime(CLOCK_REALTIME, &until);
+    until.tv_sec += CLOSING_GRACE_S;
+    pthread_mutex_lock(&server->mutex);
+    while (server->connections != NULL) {
+        evd_http_connections_cut(server);
+        if (pthread_cond_timedwait(&server->drained, &server->mutex, &until) != 0) break;
+    }
+    pthread_mutex_unlock(&server->mutex);
+}
+
 void evd_http_server_close(struct evd_http_server *server) {
     if (server == NULL) return;
     evd_http_server_quiesce(server);
     drain(server);
+    await_disconnects(server);
     MHD_stop_daemon(server->daemon);
     assert(atomic_load(&server->in_flight) == 0 && server->connections == NULL);
     evd_http_linger_reap(server, 0, true);
