@@ -317,12 +317,13 @@ static void pin_fix_and_upgrade(void) {
              "get annotationHead 1\nget annotationRevision 1\n"
              "get annotationRevision 1\n" /* what it is now */
              "scan exposure 0\n");
-    struct reply fixed = pin_in(
-        g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
-        ADMISSION SESSION_READ "get annotationHead 1\n"
-                               "get sessionDraft 1\n"
-                               "get annotationRevision 1\n"
-                               "scan formSession 1\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
+    struct reply fixed =
+        pin_in(g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
+               ADMISSION SESSION_READ "get annotationHead 1\n"
+                                      "get sessionDraft 1\n"
+                                      "get annotationRevision 1\n"
+                                      "scan formSession 1\n" TWO_STAGES
+                                      "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
     extraction_publish_again(&house, g.form);
     struct reply upgraded =
         pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),
@@ -364,7 +365,8 @@ static void pin_exposures(void) {
                              "get membership 1\nget commandLedger 1\nget form 1\nget study 1\nget formSession 1\n"
                              "get formSessionVersion 1\nget pinMap 1\nget sessionDraft 1\n"
                              "get stage 1\n" /* named by the session only */
-                             "scan formSession 2\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert inboxItem 1\ninsert pendingProgress 1\ninsert intent 1\n"));
+                             "scan formSession 2\n" TWO_STAGES "get form 1\nget taskEntry 2\n" VERSION_WRITTEN(
+                                 "insert inboxItem 1\ninsert pendingProgress 1\ninsert intent 1\n"));
     reply_done(&freed);
     free(base);
     reply_done(&own);
@@ -548,7 +550,7 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
                      "insert annotationRevision 3\n"
                      "insert sessionDraft 1\n"
                      "insert pendingProgress 1\n"
-"replace study 1\n");
+                     "replace study 1\n");
     reply_done(&reply);
     reply_done(&warm);
     house_close(&house);

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { Caller, newKey, ok } from './support/caller.js';
 import { operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
-import { someGold } from './support/gold.js';
+import { someGold, taskPath } from './support/gold.js';
 import { Review } from './support/review.js';
 import { readdirSync } from 'node:fs';
 
@@ -145,9 +145,29 @@ test('a list without a limit has a hundred on its page', async () => {
 test('every read answers 304 to its own ETag, 200 after a change, and HEAD like GET', async () => {
   const anna = await review.member('admin', 'reviewer');
   const { tab, ids } = await review.worked(anna);
+  const another = async () => {
+    const other = await Review.ready(daemon, 1, { target: 1 });
+    await other.admin.post(`${other.path}/members`, { investigatorId: anna.id, roles: ['admin'] });
+    await (await other.member('reviewer')).post(`${other.session()}/complete`, other.body({ randomised: false }));
+    return other;
+  };
+  const prepared: Record<string, () => Promise<string>> = {
+    getGold: () => someGold(review, anna),
+    getComparison: async () => `${taskPath(await another())}/task`,
+    getChangeRequest: async () => {
+      const other = await another(), stage = `${other.path}/stages/${other.stage}`;
+      await anna.finish(`${stage}/complete`, { body: {} });
+      const filed = await anna.post(`${stage}/change-requests`, { reason: 'Longer', change: { settings: { baseVersion: 1, sessionTimeoutMinutes: 7 } } });
+      return `${other.path}/change-requests/${filed.json.id}`;
+    },
+    listBulkUpdateRows: async () => {
+      const file = { text: `studyId,title\n${review.studies[0]},New\n`, headers: { 'Content-Type': 'text/csv' } };
+      return `${review.path}/bulk-updates/${(await anna.finish(`${review.path}/bulk-updates?dryRun=true`, file)).json.id}/rows`;
+    },
+  };
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
-    const at = operation.operationId === 'getGold' ? await someGold(review, anna) : review.filled(path, ids);
+    const at = (await prepared[operation.operationId]?.()) ?? review.filled(path, ids);
     const first = await anna.get(at);
     assert.equal(first.status, 200, `${operation.operationId}: ${first.text}`);
     const etag = first.headers.get('etag')!;

@@ -191,10 +191,11 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _", "key token project member form policy stage change definition operation fence task query profile conflict "
-                      "claim batch import export bulk-update session history "
-                      "draft lock homes backup "
-                      "restore verify indexes"},
+    {"evidencectl _",
+     "key token project member form policy stage change definition operation fence task query profile conflict "
+     "claim batch import export bulk-update session history "
+     "draft lock homes backup "
+     "restore verify indexes"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename"},
     {"evidencectl form pu", "publish"},
