@@ -27,6 +27,7 @@ static const struct evd_option_mapping *find(struct evd_option_mappings mappings
                                              struct evd_text option) {
     for (size_t i = 0; i < mappings.count; i++)
         if (evd_text_equal(mappings.items[i].question, question) && evd_text_equal(mappings.items[i].from, option))
+            // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
             return &mappings.items[i];
     return NULL;
 }

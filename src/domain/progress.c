@@ -95,7 +95,7 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
     const struct evd_text parts[] = {evd_uuid_part(&settings->form), evd_uuid_part(&settings->profile),
                                      evd_uuid_part(&settings->requires_include)};
     struct evd_stage_totals *totals = EVD_NEW(arena, struct evd_stage_totals);
-    totals->base = stored == NULL ? (struct evd_record){.id = settings->stage} : stored->base;
+    totals->base = stored == NULL ? ((struct evd_record){.id = settings->stage}) : stored->base;
     totals->fingerprint = evd_uuid_derive(counting_rules, parts, sizeof parts / sizeof *parts);
     totals->screening = EVD_NEW(arena, struct evd_screening_progress);
     totals->extraction = EVD_NEW(arena, struct evd_extraction_progress);

@@ -74,7 +74,7 @@ unsigned evd_study_row_normalise(struct evd_study_row *row, struct evd_arena *ar
         struct evd_text normal = {0};
         if (given & 1U << i)
             normal = evd_study_identity_normalise(evd_study_field_kind(i), evd_study_row_text(row, i), arena);
-        set_text(row, texts[i].in_row, normal.size_bytes > stored_bytes[i] ? (struct evd_text){0} : normal);
+        set_text(row, texts[i].in_row, normal.size_bytes > stored_bytes[i] ? ((struct evd_text){0}) : normal);
     }
     return given & ~evd_study_row_fields(row);
 }

@@ -167,7 +167,7 @@ static struct evd_intent lease_after(int64_t wait_ms) {
     evd_test_clock_advance(&house.clock, wait_ms);
     struct asked *asked = run_with(&evd_lease_mail, NULL, NULL);
     const struct evd_mail *mail = asked_call(asked)->state;
-    struct evd_intent intent = mail->address.size_bytes == 0 ? (struct evd_intent){0} : *mail->intent;
+    struct evd_intent intent = mail->address.size_bytes == 0 ? ((struct evd_intent){0}) : *mail->intent;
     asked_drop(asked);
     return intent;
 }

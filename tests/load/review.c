@@ -41,8 +41,10 @@ static json_t *request(const struct project *project, const char *collection, co
 /* Takes `object`. */
 static void copy_text(json_t *object, const char *member, char ret_text[BENCH_TEXT_BYTES]) {
     const char *text = json_string_value(json_object_get(object, member));
-    if (text == NULL) bench_fail("no %s in %s", member, json_dumps(object, 0));
-    (void)snprintf(ret_text, BENCH_TEXT_BYTES, "%s", text);
+    if (text == NULL)
+        bench_fail("no %s in %s", member, json_dumps(object, 0));
+    else
+        (void)snprintf(ret_text, BENCH_TEXT_BYTES, "%s", text);
     json_decref(object);
 }
 
@@ -229,13 +231,13 @@ static void measure_next_scale(const struct bench_setting *setting, const char *
 }
 
 static void measure_progress(const struct bench_setting *setting, const char *name, const struct project projects[2]) {
-    enum { FOLDED_US = 5000000 }; /* more than two periods of the fold */
+    enum { FOLDED_SECONDS = 5 }; /* more than two periods of the fold */
     char paths[2][BENCH_PATH_BYTES];
     struct bench_fleet *fleets[2];
     struct bench_side sides[2];
     struct bench_result results[BENCH_SIDES];
     if (!bench_wants(setting, name)) return;
-    (void)usleep(FOLDED_US);
+    (void)sleep(FOLDED_SECONDS);
     for (size_t i = 0; i < 2; i++) {
         (void)snprintf(paths[i], sizeof paths[i], "%s/stages/%s/progress", projects[i].path, projects[i].screening);
         fleets[i] = bench_fleet_new(projects[i].asker.self, 1, bench_readers(paths[i], 200));

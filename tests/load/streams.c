@@ -36,7 +36,7 @@ static void run_watched(void *self, double seconds, struct bench_round *ret_roun
     audience->saves.run(audience->saves.self, seconds, ret_round);
     for (unsigned i = 0; i < STREAMS; i++)
         (void)close(streams[i]);
-    (void)usleep(SETTLE_SECONDS * 1000000); /* the daemon notices a closed stream at a heartbeat */
+    (void)sleep(SETTLE_SECONDS); /* the daemon notices a closed stream at a heartbeat */
 }
 
 void bench_streams(const struct bench_setting *setting) {

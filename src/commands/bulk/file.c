@@ -194,7 +194,7 @@ static void parse_row(struct parser *parser) {
 static void add_row(struct evd_bulk_file *file, const struct evd_table_row *row, struct evd_arena *arena) {
     struct parser parser = {.arena = arena, .row = &file->chunk.rows.items[file->chunk.rows.count++]};
     for (size_t column = 0; column < COLUMNS; column++) {
-        parser.cells[column] = file->columns[column] == 0 ? (struct evd_table_cell){.text = EVD_TEXT("")}
+        parser.cells[column] = file->columns[column] == 0 ? ((struct evd_table_cell){.text = EVD_TEXT("")})
                                                           : row->cells[file->columns[column] - 1];
         file->staged_bytes += parser.cells[column].text.size_bytes;
     }

@@ -81,7 +81,7 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
 static void set_derive(struct evd_call *call) {
     const struct evd_mail_preference_request *request = call->request;
     const struct evd_mail_address *stored = call->state;
-    struct evd_mail_address record = stored == NULL ? (struct evd_mail_address){.base.id = call->caller} : *stored;
+    struct evd_mail_address record = stored == NULL ? ((struct evd_mail_address){.base.id = call->caller}) : *stored;
     record.address = call->email;
     if (request->enabled)
         EVD_PUT_RECORD(call, mail_address, &record);

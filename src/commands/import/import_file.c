@@ -23,7 +23,7 @@ const struct evd_parameter evd_parameter_sheet = {.name = "sheet", .max = EVD_LI
 
 static struct evd_text text_argument(const struct evd_call *call, const struct evd_parameter *parameter) {
     struct evd_argument argument = evd_call_argument(call, parameter);
-    return argument.count == 0 ? (struct evd_text){0} : argument.texts[0];
+    return argument.count == 0 ? ((struct evd_text){0}) : argument.texts[0];
 }
 
 static void evict_body(void *call) {

@@ -11,6 +11,8 @@
 #include "evidenced/formats/csv_write.h"
 #include "evidenced/runtime/call.h"
 
+#include <stdio.h>
+
 #define EVD_EXPORT_CSV_TYPE  "text/csv; charset=utf-8; header=present"
 #define EVD_EXPORT_XLSX_TYPE "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 #define EVD_EXPORT_CSV_QUERY EVD_QUERY(&evd_parameter_spreadsheet, &evd_parameter_bom)

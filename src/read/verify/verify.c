@@ -10,7 +10,7 @@ static const struct evd_verify_part *const parts[] = {
     &evd_verify_versions,   &evd_verify_exposures,  &evd_verify_tasks,      &evd_verify_gold,
     &evd_verify_bulk_locks, &evd_verify_statistics, &evd_verify_operations, &evd_verify_open_operations};
 
-enum { PARTS = sizeof parts / sizeof *parts };
+enum { PARTS = sizeof parts / sizeof parts[0] };
 
 /* Pages. */
 

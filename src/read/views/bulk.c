@@ -4,7 +4,7 @@
 
 static struct evd_text field_text(struct evd_arena *arena, const struct evd_study_row *values, size_t field) {
     if (field < EVD_STUDY_TEXTS) return evd_study_row_text(values, field);
-    return values->year == 0 ? (struct evd_text){0} : evd_text_print(arena, "%lld", (long long)values->year);
+    return values->year == 0 ? ((struct evd_text){0}) : evd_text_print(arena, "%lld", (long long)values->year);
 }
 
 static struct evd_text decision_text(struct evd_arena *arena, const struct evd_external_decision *decision) {
