@@ -1,5 +1,6 @@
 /* Screening profiles, conflicts, claims and batches. */
 #include "body.h"
+#include "definition.h"
 #include "file.h"
 
 #include "evidenced/base/limits.h"
@@ -181,7 +182,7 @@ static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t
     size_t opened = 0;
     ctl->repeat = evd_text_print(&ctl->arena, " --plan-version %lld", (long long)plan).bytes;
     for (bool more = true; more; plan++) {
-        size_t count = wanted - opened < EVD_LIMIT_STUDY_BATCH ? wanted - opened : EVD_LIMIT_STUDY_BATCH;
+        size_t count = wanted - opened;
         const char *step = evd_text_print(&ctl->arena, "batch %lld", (long long)plan).bytes;
         struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_OPEN_BATCH, first_id(ctl), step);
         struct evd_ctl_answer response;
@@ -190,9 +191,15 @@ static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t
                                  wanted > 0 ? json_integer((json_int_t)count) : further_ids(ctl));
         enum evd_ctl_exit status = evd_ctl_send(ctl, &call, body, &response);
         if (status != EVD_CTL_DONE) return status;
+        if (count > EVD_LIMIT_STUDY_BATCH) {
+            const char *operation =
+                evd_text_print(&ctl->arena, "%s", evd_ctl_member(response.json, "operationId")).bytes;
+            evd_ctl_answer_done(&response);
+            return evd_ctl_follow(ctl, EVD_CTL_PATH_GET_OPERATION, operation, NULL);
+        }
         size_t added = json_array_size(json_object_get(response.json, "studies"));
         opened += added;
-        more = opened < wanted && (added == count || json_is_true(json_object_get(response.json, "more")));
+        more = opened < wanted && json_is_true(json_object_get(response.json, "more"));
         if (!evd_ctl_print_json(ctl, &response)) (void)printf("%zu opened%s\n", opened, more ? " so far" : "");
         evd_ctl_answer_done(&response);
     }

@@ -74,10 +74,24 @@ bool evd_screening_is_current(const struct evd_profile_summary *entry, const str
            (entry->outcome->profile_seq == profile->published_seq && entry->outcome->inputs.count == counted);
 }
 
+static int final_result(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {
+    if (profile == NULL) return EVD_SCREENING_PENDING;
+    return evd_screening_evaluate(evd_screening_find(study, profile->base.id), profile, arena)->final.value;
+}
+
 bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {
-    if (profile == NULL) return false;
-    const struct evd_profile_summary *entry = evd_screening_find(study, profile->base.id);
-    return evd_screening_evaluate(entry, profile, arena)->final.value == EVD_SCREENING_INCLUDED;
+    return final_result(study, profile, arena) == EVD_SCREENING_INCLUDED;
+}
+
+bool evd_screening_excluded_by_others(const struct evd_study *study, const struct evd_profile *profile,
+                                      evd_uuid reviewer, struct evd_arena *arena) {
+    if (profile == NULL || final_result(study, profile, arena) != EVD_SCREENING_EXCLUDED) return false;
+    const struct evd_vote *own = evd_screening_vote(evd_screening_find(study, profile->base.id), reviewer);
+    return own == NULL || own->verdict.value != EVD_VERDICT_EXCLUDE;
+}
+
+bool evd_screening_revealed_others(const struct evd_profile_summary *entry, evd_uuid reviewer) {
+    return entry->revealed && entry->votes.count > (evd_screening_vote(entry, reviewer) == NULL ? 0U : 1U);
 }
 
 static void add_decision(struct evd_profile_summary *entry, const struct evd_decision *decision,
@@ -104,6 +118,7 @@ void evd_screening_apply(struct evd_study *study, const struct evd_profile *prof
     entry.profile = profile->base.id;
     if (decision != NULL) add_decision(&entry, decision, arena);
     entry.outcome = evd_screening_evaluate(&entry, profile, arena);
+    entry.revealed |= entry.outcome->candidate.value != EVD_SCREENING_PENDING;
     entry.conflict_in = entry.outcome->final.value == EVD_SCREENING_CONFLICT ? entry.profile : evd_uuid_nil();
     struct evd_canonical_summary *summary = evd_summary_change(study, arena);
     EVD_LIST_PUT(arena, summary->profiles, before->outcome == NULL ? NULL : before, &entry);

@@ -14,9 +14,11 @@
 static struct house house;
 static struct imports imports;
 static struct reply last;
+static evd_uuid profile;
 static unsigned key = 5000;
 
 static void begin(void) {
+    profile = evd_uuid_nil();
     house_open_scripted(&house, 0);
     house_furnish(&house, 1, 1);
     imports_open(&imports, &house);
@@ -29,7 +31,7 @@ static void end(void) {
 }
 
 static enum evd_outcome_code request(const struct evd_command *command, unsigned who, const char *body) {
-    struct evd_ids ids = {.project = house.project, .study = house.study, .stage = house.stage};
+    struct evd_ids ids = {.project = house.project, .study = house.study, .stage = house.stage, .profile = profile};
     struct reply reply = ask(&house, command, ids, person(who), command_id(key++), body);
     reply_done(&last);
     last = reply;
@@ -203,6 +205,138 @@ START_TEST(a_long_search_continues_in_the_next_request) {
 }
 END_TEST
 
+/* Takes `body`. */
+static void succeed(const struct evd_command *command, unsigned who, char *body) {
+    ck_assert_int_eq(request(command, who, body), EVD_OK);
+    free(body);
+}
+
+static json_t *first_of(const json_t *object, const char *list) {
+    return json_array_get(json_object_get(object, list), 0);
+}
+
+START_TEST(a_large_sample_is_opened_by_an_operation) {
+    static const int opened[] = {1001, 11};
+    begin();
+    free(review_studies(&house, 1010));
+    for (int plan = 0; plan < 2; plan++) {
+        succeed(&evd_command_open_batch, 0, json_of("{'planVersion':%d,'count':1001}", plan));
+        run_operations();
+        struct reply operation = imports_look(&imports, imports_id(&last, "operationId"));
+        ck_assert_str_eq(text_of(&operation, "status"), "succeeded");
+        ck_assert_int_eq(number_of(&(struct reply){.body = json_object_get(operation.body, "result")}, "changed"),
+                         opened[plan]);
+        reply_done(&operation);
+    }
+    succeed(&evd_command_list_pool_events, 0, NULL);
+    ck_assert_uint_eq(json_array_size(json_object_get(last.body, "items")), 7);
+    ck_assert_int_eq(claim(1), EVD_OK);
+    end();
+}
+END_TEST
+
+START_TEST(the_copy_of_a_refused_first_save_can_be_adopted_or_discarded) {
+    begin();
+    ck_assert_int_eq(claim(1), EVD_OK);
+    char *save = save_body(&house, NULL, 1, 1, "a");
+    for (unsigned who = 2; who <= 3; who++) {
+        bool adopts = who == 2;
+        struct evd_ids ids = session_ids(&house);
+        reply_done(&last);
+        last = ask(&house, &evd_command_save, ids, person(who), command_id(key++), save);
+        ids.copy = imports_id(&last, "copyId");
+        char *body = adopts ? json_of("{'holder':'%s','etag':0}", text_of(&last, "copyId")) : NULL;
+        reply_done(&last);
+        last = ask_ok(&house, adopts ? &evd_command_adopt_draft_copy : &evd_command_discard_draft_copy, ids,
+                      person(who), command_id(key++), body);
+        free(body);
+        reply_done(&last);
+        last = ask(&house, &evd_command_get_draft_copy, ids, person(who), evd_uuid_nil(), NULL);
+        ck_assert_str_eq(text_of(&last, "state"), adopts ? "adopted" : "discarded");
+        reply_done(&last);
+        last = ask(&house, &evd_command_get_draft, ids, person(who), evd_uuid_nil(), NULL);
+        ck_assert_int_eq(last.code, adopts ? EVD_OK : EVD_NOT_FOUND);
+        ck_assert(adopts == (first_of(json_object_get(last.body, "content"), "answers") != NULL));
+    }
+    free(save);
+    imports_expect_sound(&imports);
+    end();
+}
+END_TEST
+
+static void begin_combined_stage(const char *agreement) {
+    char form[EVD_UUID_TEXT_BYTES + 1];
+    begin();
+    evd_uuid_format(house.form, form);
+    succeed(&evd_command_create_profile, 0, json_of("{'name':'P','definition':{'agreement':%s}}", agreement));
+    profile = imports_id(&last, "id");
+    succeed(&evd_command_publish_profile, 0, json_of("{'baseVersion':1}"));
+    succeed(
+        &evd_command_create_stage, 0,
+        json_of("{'name':'S','formId':'%s','profileId':'%s','maxUnfinishedStudies':1}", form, text_of(&last, "id")));
+    house.stage = imports_id(&last, "id");
+    run_operations();
+}
+
+/* Votes or corrects. Returns whether the vote is marked as unblinded. */
+static bool vote(unsigned who, const char *decision) {
+    succeed(&evd_command_get_screening, who, NULL);
+    const char *base = json_string_value(json_object_get(json_object_get(last.body, "own"), "id"));
+    succeed(&evd_command_decide, who,
+            base == NULL ? json_of("{'profileVersion':1,'decision':'%s'}", decision)
+                         : json_of("{'profileVersion':1,'decision':'%s','baseDecision':'%s'}", decision, base));
+    succeed(&evd_command_get_screening, who, NULL);
+    return json_is_true(json_object_get(json_object_get(last.body, "own"), "unblinded"));
+}
+
+START_TEST(a_vote_is_marked_once_its_author_could_read_the_others) {
+    begin_combined_stage("{'mode':'tieBreak'}");
+    review_roles(&house, 2, "['reviewer','reconciler']");
+    review_roles(&house, 3, "['reviewer','reconciler']");
+    ck_assert(!vote(1, "include"));
+    ck_assert(!vote(2, "include"));
+    ck_assert(!vote(1, "exclude")); /* Pending again */
+    ck_assert(vote(3, "include"));
+    ck_assert(vote(2, "exclude"));
+    imports_expect_sound(&imports);
+    end();
+}
+END_TEST
+
+START_TEST(next_passes_over_a_claimed_study_that_a_correction_excluded) {
+    begin_combined_stage("{'mode':'majority','reviewers':3}");
+    (void)vote(1, "include");
+    (void)vote(2, "include");
+    (void)vote(3, "exclude");
+    ck_assert_str_eq(next(1), "found");
+    ck_assert(evd_uuid_equal(imports_id(&last, "study"), house.study));
+    (void)vote(2, "exclude");
+    ck_assert_str_eq(next(1), "found");
+    ck_assert(evd_uuid_equal(imports_id(&last, "study"), house.other_study));
+    end();
+}
+END_TEST
+
+static void expect_listed_as_pending(bool updating) {
+    succeed(&evd_command_list_studies, 0, NULL);
+    json_t *entry = first_of(first_of(last.body, "items"), "screening");
+    if (entry == NULL) entry = first_of(json_array_get(json_object_get(last.body, "items"), 1), "screening");
+    ck_assert(json_equal(json_object_get(entry, "updating"), json_boolean(updating)));
+    ck_assert_str_eq(text_of(&(struct reply){.body = json_object_get(entry, "outcome")}, "finalResult"), "Pending");
+}
+
+START_TEST(the_study_list_says_when_an_outcome_is_being_reevaluated) {
+    begin_combined_stage("{'mode':'single'}");
+    (void)vote(1, "exclude");
+    succeed(&evd_command_edit_profile, 0, json_of("{'baseVersion':2,'definition':{'agreement':{'mode':'dual'}}}"));
+    succeed(&evd_command_publish_profile, 0, json_of("{'baseVersion':3,'policy':{'completed':'keepCounted'}}"));
+    expect_listed_as_pending(true);
+    run_operations();
+    expect_listed_as_pending(false);
+    end();
+}
+END_TEST
+
 static void expect_finding(const char *text) {
     struct streamed report = ask_streamed(&house, &evd_command_verify_project, session_ids(&house), house.admin, 100);
     ck_assert_msg(strstr(report.bytes, text) != NULL, "%s", report.bytes);
@@ -235,4 +369,9 @@ EVD_TEST_MAIN("commands: claims", heartbeats_write_rarely_and_an_expired_claim_i
               the_job_removes_a_suspended_claim_after_its_grace_period,
               next_loses_the_last_slot_to_a_claim_through_another_stage,
               a_fill_does_not_reopen_a_study_completed_meanwhile, a_filled_pool_follows_new_studies_undo_and_expiry,
-              a_long_search_continues_in_the_next_request, verify_finds_a_lost_pool_entry_and_a_changed_vote)
+              a_long_search_continues_in_the_next_request, a_large_sample_is_opened_by_an_operation,
+              the_copy_of_a_refused_first_save_can_be_adopted_or_discarded,
+              a_vote_is_marked_once_its_author_could_read_the_others,
+              next_passes_over_a_claimed_study_that_a_correction_excluded,
+              the_study_list_says_when_an_outcome_is_being_reevaluated,
+              verify_finds_a_lost_pool_entry_and_a_changed_vote)

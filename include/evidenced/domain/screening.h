@@ -29,6 +29,13 @@ bool evd_screening_is_current(const struct evd_profile_summary *entry, const str
 /** Is the study's final result Included? False for a NULL profile. */
 bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena);
 
+/** Is the study Excluded although this reviewer has not voted to exclude it? False for a NULL profile. */
+bool evd_screening_excluded_by_others(const struct evd_study *study, const struct evd_profile *profile,
+                                      evd_uuid reviewer, struct evd_arena *arena);
+
+/** Does the entry hold somebody else's vote, and has its blinding been lifted at any time? */
+bool evd_screening_revealed_others(const struct evd_profile_summary *entry, evd_uuid reviewer);
+
 /** Apply a vote or an adjudication (NULL: neither) to a mutable copy of a study, and re-evaluate its outcome. */
 void evd_screening_apply(struct evd_study *study, const struct evd_profile *profile,
                          const struct evd_decision *decision, struct evd_arena *arena);

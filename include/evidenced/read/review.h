@@ -19,7 +19,11 @@ struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd
 /** NULL when nobody holds an unexpired claim. */
 struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_study *study);
 
+/** Read phase: the profiles in the study's summary, in its order. The next fetch fills the array. */
+const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study);
+
 /** One for each profile in the study's summary, blinded for the caller; NULL when there is none. */
-struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call, const struct evd_study *study);
+struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call, const struct evd_study *study,
+                                                          const struct evd_profile *const *profiles);
 
 #endif

@@ -156,7 +156,7 @@ types:
     description: "The studies to open: a count or a list."
     members:
       planVersion: "As the pool ledger or the previous batch returned it; 0 at first."
-      count: "Open a random sample of this size."
+      count: "Open a random sample of this size. More than 1,000 are opened by an operation."
       studies: "Open these studies."
       reviewerId: "Grant them to this reviewer only."
   open_batch_receipt:
@@ -165,3 +165,4 @@ types:
       planVersion: "For the next batch."
       studies: "The studies that were not open before."
       more: "The sample stopped at the scan limit: request the remainder."
+      operationId: "The `batchOpening` operation of a sample above 1,000. `studies` is then empty; the pool ledger lists them."

@@ -228,7 +228,12 @@ const struct evd_command evd_command_skip_study = {
 static void release_derive(struct evd_call *call) {
     const struct evd_release_claim_request *request = call->request;
     if (release_in_stage(call, request->reviewer))
-        evd_pool_log(call, EVD_POOL_CLAIM_RELEASED, (struct evd_uuids){&call->ids.study, 1}, request->reviewer);
+        evd_pool_log(call,
+                     (struct evd_pool_event){.stage = call->ids.stage,
+                                             .kind = evd_name_of(EVD_POOL_CLAIM_RELEASED),
+                                             .studies = {&call->ids.study, 1},
+                                             .reviewer = request->reviewer},
+                     true);
     finish(call, request->reviewer);
 }
 

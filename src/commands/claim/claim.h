@@ -80,8 +80,8 @@ struct evd_stage_pool *evd_pool_change(struct evd_call *call, const struct evd_s
 
 void evd_pool_entry_write(struct evd_call *call, const struct evd_pool_entry *stored, struct evd_pool_entry *entry);
 
-/** Append to the pool ledger of the path's stage. */
-void evd_pool_log(struct evd_call *call, enum evd_pool_event_kind kind, struct evd_uuids studies, evd_uuid reviewer);
+/** Append to the pool ledger, at most once per call. Sets the event's id, actor and time. */
+void evd_pool_log(struct evd_call *call, struct evd_pool_event event, bool notifies);
 
 /** Does the pool need a fill that is not running yet? Reads. */
 bool evd_pool_needs_fill(struct evd_call *call, const struct evd_workflow *workflow,

@@ -6,6 +6,7 @@
  * Until the entries are filled under the current definitions, the same walk derives them from the studies index.
  */
 #include "commands/claim/claim.h"
+#include "evidenced/domain/screening.h"
 
 /* One call's work, in pool entries read. */
 enum { BUDGET = 16384, STUDY_COST = 16, CANDIDATE_COST = 256, FIRST_PAGE = 4, LARGEST_PAGE = 256 };
@@ -35,6 +36,8 @@ static enum evd_outcome_code try_study(struct evd_call *call, struct next *state
 static void resume_claim(struct evd_call *call, struct next *state) {
     for (size_t i = 0; i < state->workload.claimed_count && state->found == NULL; i++) {
         const struct evd_study *study = state->workload.claimed[i];
+        if (evd_screening_excluded_by_others(study, state->rules->profile, call->caller, evd_call_arena(call)))
+            continue;
         const struct evd_claim *claim = evd_claim_find(study, state->rules->settings->profile, call->caller);
         if (claim == NULL) claim = evd_claim_find(study, state->rules->settings->form, call->caller);
         if (claim != NULL) (void)try_study(call, state, study, (enum evd_slot_kind)claim->kind.value);

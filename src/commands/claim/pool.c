@@ -26,22 +26,19 @@ struct evd_stage_pool *evd_pool_change(struct evd_call *call, const struct evd_s
     return EVD_CHANGE(call, stage_pool, rules->pool == NULL ? &fresh : rules->pool);
 }
 
-void evd_pool_log(struct evd_call *call, enum evd_pool_event_kind kind, struct evd_uuids studies, evd_uuid reviewer) {
-    struct evd_pool_event event = {.base.id = evd_made_id("poolEvent", call->ids.project, call->command_id, 0),
-                                   .stage = call->ids.stage,
-                                   .kind = evd_name_of(kind),
-                                   .studies = studies,
-                                   .reviewer = reviewer,
-                                   .actor = call->caller,
-                                   .at = call->now_ms};
+void evd_pool_log(struct evd_call *call, struct evd_pool_event event, bool notifies) {
+    event.base.id = evd_made_id("poolEvent", call->ids.project, call->command_id,
+                                evd_command_is_ledgered(call->command) ? 0 : (uint64_t)call->stamp);
+    event.actor = call->caller;
+    event.at = call->now_ms;
     EVD_INSERT_RECORD(call, pool_event, &event);
-    struct evd_notice notice = {
-        .kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = call->ids.stage, .study = call->ids.study};
-    if (kind == EVD_POOL_CLAIM_RELEASED) notice.kind = EVD_NOTICE_CLAIM_RELEASED;
-    if (kind == EVD_POOL_BATCH_OPENED)
+    if (!notifies) return;
+    struct evd_notice notice = {.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = event.stage, .study = call->ids.study};
+    if (event.kind.value == EVD_POOL_CLAIM_RELEASED) notice.kind = EVD_NOTICE_CLAIM_RELEASED;
+    if (event.kind.value == EVD_POOL_BATCH_OPENED)
         evd_notify_members(call, notice, EVD_CAN_EXTRACT);
     else
-        evd_notify(call, notice, reviewer);
+        evd_notify(call, notice, event.reviewer);
 }
 
 struct fill {

@@ -32,6 +32,7 @@ static bool is_at_limit(struct evd_call *call, const struct evd_workload *worklo
         const struct evd_study *study = workload->claimed[i];
         if (evd_uuid_equal(study->base.id, call->ids.study)) continue;
         /* A corrected vote can take a claimed study out of the stage. The reviewer cannot finish it then. */
+        if (evd_screening_excluded_by_others(study, rules->profile, reviewer, evd_call_arena(call))) continue;
         if (!evd_uuid_is_nil(settings->requires_include) &&
             !evd_screening_includes(study, rules->required, evd_call_arena(call)))
             continue;

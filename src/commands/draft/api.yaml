@@ -73,13 +73,13 @@ operations:
     summary: Adopt a copy into the draft
     description: |
       Merges the copy into the draft, with this tab as holder. If that replaces different values, the previous draft becomes
-      a new copy (`copyId`).
+      a new copy (`copyId`). If there is no draft yet, send `etag` 0: the copy becomes the draft.
     request: {holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, etag: 7}
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   DiscardDraftCopy:
     tag: Drafts
     summary: Discard a copy
-    description: Discards the copy and records that in the study's history.
+    description: Discards the copy and records that in the study's history. `etag` is 0 if there is no draft.
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   GetDraftLease:
     tag: Drafts

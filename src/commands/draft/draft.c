@@ -38,6 +38,7 @@ void evd_draft_keeping_write(struct evd_call *call, const struct evd_draft_keepi
                                   .base_version = keeping->base_version,
                                   .form_version = keeping->form_version,
                                   .holder = keeping->holder,
+                                  .route_stage = keeping->route_stage,
                                   .write_seq = keeping->write_seq,
                                   .digest = digest_text(&keeping->digest),
                                   .content =

@@ -22,7 +22,7 @@ evd_uuid evd_own_session(const struct evd_call *call);
 struct evd_draft_keeping {
     const struct evd_draft_content *content; /* NULL: there is nothing to keep */
     enum evd_copy_reason reason;
-    evd_uuid session, id, holder, base_version;
+    evd_uuid session, id, holder, base_version, route_stage;
     int64_t form_version, write_seq;
     struct evd_sha256 digest;
     const struct evd_draft_copy *stored; /* after the fetch: the same content, kept or settled before */
@@ -53,6 +53,12 @@ struct evd_outcome evd_draft_held(struct evd_call *call, const struct evd_sessio
 
 /** SizeLimitExceeded when the content could not be saved as one request any more. */
 struct evd_outcome evd_draft_refuse_size(struct evd_call *call, const struct evd_draft_content *content);
+
+/** Read phase: SizeLimitExceeded when the path's study and form have no room for another draft-only session. */
+struct evd_outcome evd_draft_session_room(struct evd_call *call);
+
+/** The caller's session on the path's study and form, as its first draft creates it. */
+struct evd_form_session *evd_draft_session_new(struct evd_call *call, evd_uuid stage);
 
 /** Let `holder` hold the draft from now on: a new holder counts its writes anew. */
 void evd_draft_hold(struct evd_session_draft *draft, evd_uuid holder, int64_t now_ms);

@@ -29,7 +29,7 @@ struct autosave {
     const struct evd_form *form;
     const struct evd_form_session *session;
     const struct evd_stage *route;
-    size_t heads;
+    struct evd_outcome room;
 };
 
 enum { HEADS_IN_RESERVE = 64 }; /* what reviewers who begin at the same instant may take, since reads do not conflict */
@@ -120,18 +120,31 @@ static void read_copy(struct evd_call *call, struct autosave *state, enum evd_co
     state->copies = evd_draft_copies_count(call, state->session_id);
 }
 
-static void read_first(struct evd_call *call, struct autosave *state) {
+struct evd_outcome evd_draft_session_room(struct evd_call *call) {
     struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = call->ids.study},
                                 {.kind = EVD_VALUE_UUID, .uuid = call->ids.form}};
     struct evd_scan scan = {
         .index = EVD_INDEX_sessions_of_study, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_SESSION_HEADS};
     const struct evd_form_session *const *heads;
+    size_t count;
+    evd_reader_scan(call, &scan, &heads, &count);
+    if (count >= EVD_LIMIT_SESSION_HEADS - HEADS_IN_RESERVE)
+        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
+                                    .detail = evd_size_exceeded(evd_call_arena(call),
+                                                                EVD_LIMIT_SESSION_HEADS - HEADS_IN_RESERVE,
+                                                                "sessions on a study's form")
+                                                  .detail,
+                                    .members = EVD_TEXT("\"limit\":\"sessions\"")};
+    return evd_ok();
+}
+
+static void read_first(struct evd_call *call, struct autosave *state) {
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     EVD_WANT(call, FORM, call->ids.form, &state->form);
     EVD_WANT(call, STAGE, state->stage, &state->route);
     EVD_WANT(call, FORM_SESSION, state->session_id, &state->session);
     evd_reader_fetch(call);
-    evd_reader_scan(call, &scan, &heads, &state->heads);
+    state->room = evd_draft_session_room(call);
 }
 
 static void autosave_read(struct evd_call *call) {
@@ -222,14 +235,7 @@ static struct evd_outcome refuse_first(struct evd_call *call, const struct autos
     if (!none_only) return evd_outcome_of(EVD_PRECONDITION_FAILED);
     if (state->form_version > state->form->published_seq)
         return evd_invalid(call, "/formVersion", EVD_ERROR_UNKNOWN_FORM_VERSION);
-    if (state->heads >= EVD_LIMIT_SESSION_HEADS - HEADS_IN_RESERVE)
-        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
-                                    .detail = evd_size_exceeded(evd_call_arena(call),
-                                                                EVD_LIMIT_SESSION_HEADS - HEADS_IN_RESERVE,
-                                                                "sessions on a study's form")
-                                                  .detail,
-                                    .members = EVD_TEXT("\"limit\":\"sessions\"")};
-    return evd_ok();
+    return state->room;
 }
 
 static const struct evd_draft_content *content_after(struct evd_call *call, const struct autosave *state) {
@@ -268,14 +274,14 @@ static void autosave_keep(struct evd_call *call) {
 
 /* Derive. */
 
-static void insert_session(struct evd_call *call, const struct autosave *state) {
-    struct evd_form_session session = {.base.id = state->session_id,
+struct evd_form_session *evd_draft_session_new(struct evd_call *call, evd_uuid stage) {
+    struct evd_form_session session = {.base.id = evd_own_session(call),
                                        .study = call->ids.study,
                                        .form = call->ids.form,
                                        .author = call->caller,
-                                       .route_stage = state->stage,
+                                       .route_stage = stage,
                                        .state = evd_name_of(EVD_SESSION_DRAFT)};
-    EVD_INSERT_RECORD(call, form_session, &session);
+    return evd_arena_copy(evd_call_arena(call), &session, sizeof session);
 }
 
 static struct evd_session_draft *draft_after(struct evd_call *call, struct autosave *state) {
@@ -300,7 +306,8 @@ static void autosave_derive(struct evd_call *call) {
     }
     struct evd_session_draft *draft = draft_after(call, state);
     if (state->draft == NULL) {
-        insert_session(call, state);
+        struct evd_form_session *session = evd_draft_session_new(call, state->stage);
+        EVD_INSERT_RECORD(call, form_session, session);
         EVD_INSERT_RECORD(call, session_draft, draft);
     } else {
         EVD_REPLACE_RECORD(call, session_draft, draft);

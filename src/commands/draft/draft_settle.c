@@ -4,6 +4,7 @@
 #include "commands/draft/draft.h"
 #include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/study.h"
 #include "evidenced/records/keys.h"
 
 struct settle {
@@ -14,7 +15,20 @@ struct settle {
     const struct evd_draft_copy *copy;
     struct evd_draft_keeping keeping;        /* of what adopting a copy would overwrite */
     const struct evd_draft_content *content; /* as it will be */
+    struct evd_form_session *new_session;    /* not NULL: neither `session` nor `draft` is stored */
+    struct evd_outcome room;                 /* for new_session */
 };
+
+/* A refused first Save leaves a copy but no session. That copy is settled against an empty draft with etag 0. */
+static void assume_empty_draft(struct evd_call *call, struct settle *state) {
+    const struct evd_draft_copy *copy = state->copy;
+    struct evd_session_draft *draft = EVD_NEW(evd_call_arena(call), struct evd_session_draft);
+    draft->base.id = draft->session = copy->session;
+    draft->form_version =
+        copy->form_version < state->form->published_seq ? copy->form_version : state->form->published_seq;
+    state->draft = draft;
+    state->session = state->new_session = evd_draft_session_new(call, copy->route_stage);
+}
 
 static void read_settle(struct evd_call *call, struct settle *state) {
     evd_uuid session = evd_own_session(call);
@@ -26,6 +40,8 @@ static void read_settle(struct evd_call *call, struct settle *state) {
     evd_reader_fetch(call);
     bool own = state->copy != NULL && evd_uuid_equal(state->copy->session, session);
     if (!own || state->copy->state.value != EVD_COPY_KEPT) state->copy = NULL;
+    if (state->copy != NULL && state->session == NULL && state->form != NULL && evd_study_is_there(state->study))
+        assume_empty_draft(call, state);
 }
 
 /* The draft is the caller's to change, and the one they looked at. */
@@ -78,6 +94,13 @@ static void adopt_read(struct evd_call *call) {
     struct settle *state = EVD_CALL_STATE(call, settle);
     read_settle(call, state);
     if (state->draft == NULL || state->copy == NULL) return;
+    state->room = evd_ok();
+    if (state->new_session != NULL) {
+        const struct evd_stage **route = EVD_NEW(evd_call_arena(call), const struct evd_stage *);
+        EVD_WANT(call, STAGE, state->copy->route_stage, route);
+        evd_reader_fetch(call);
+        state->room = *route == NULL ? evd_outcome_of(EVD_NOT_FOUND) : evd_draft_session_room(call);
+    }
     const struct evd_session_draft *draft = state->draft;
     state->content = evd_draft_overlay(draft->content, state->copy->content, NULL, 0, evd_call_arena(call));
     if (!evd_draft_overwrites(state->copy->content, draft->content, evd_call_arena(call))) return;
@@ -96,6 +119,7 @@ static struct evd_outcome adopt_refuse(struct evd_call *call) {
     const struct settle *state = call->state;
     if (state->copy == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome = refuse_draft(call, state);
+    if (outcome.code == EVD_OK) outcome = state->room;
     return outcome.code == EVD_OK ? evd_draft_refuse_size(call, state->content) : outcome;
 }
 
@@ -116,7 +140,8 @@ static void adopt_derive(struct evd_call *call) {
         draft->write_digest = (struct evd_text){0}; /* it is not what the last autosave wrote: no repetition of that */
     draft->etag++;
     draft->last_activity = call->now_ms;
-    EVD_REPLACE_RECORD(call, session_draft, draft);
+    if (state->new_session != NULL) EVD_INSERT_RECORD(call, form_session, state->new_session);
+    EVD_PUT_RECORD(call, session_draft, draft);
     settle_copy(call, state, EVD_COPY_ADOPTED);
     if (!EVD_CANARY(ADOPTING_FORGETS)) evd_draft_keeping_write(call, &state->keeping);
     evd_draft_note(call, EVD_DRAFT_COPY_ADOPTED, state->session, draft, state->copy->content);

@@ -154,9 +154,11 @@ types:
       profileVersion: "The version whose criteria the person saw."
       previousId: "The decision it replaces."
       inputs: "Of an adjudication: the votes it settles."
+      unblinded: "The vote is not independent: its author could have read other votes first."
   screening_entry_view:
-    description: "The screening of a study under one profile, as last stored."
+    description: "The screening of a study under one profile."
     members:
+      updating: "The stored outcome is being re-evaluated; the one shown is already current."
       profileId: "The profile."
       voteCount: "The votes that count."
       own: "The caller's vote."

@@ -121,6 +121,9 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
     const struct evd_session_reads *session = state->session;
     struct evd_decision_receipt receipt = {
         .command_id = call->command_id, .stamp = call->stamp, .decision = state->decision.base.id};
+    state->decision.unblinded = state->decision.inputs.count == 0 &&
+                                evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS) &&
+                                evd_screening_revealed_others(entry_of(state), call->caller);
     EVD_INSERT_RECORD(call, decision, &state->decision);
     evd_screening_apply(update->study, state->at.rules->profile, &state->decision, evd_call_arena(call));
     evd_claim_release(update->study, state->decision.profile, call->caller, evd_call_arena(call));

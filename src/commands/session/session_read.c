@@ -97,6 +97,7 @@ static void want_refused(struct evd_call *call, struct evd_session_reads *read, 
         return;
     read->refused = (struct evd_draft_keeping){.content = bases.content,
                                                .reason = EVD_COPY_NOT_ADMITTED,
+                                               .route_stage = bases.stage,
                                                .session = read->session_id,
                                                .base_version = bases.base_version,
                                                .form_version = bases.form_version};

@@ -16,7 +16,17 @@ static bool sees_votes(const struct evd_call *call, const struct evd_screening_o
            (outcome->candidate.value != EVD_SCREENING_PENDING || !evd_authority_has(call->membership, EVD_CAN_EXTRACT));
 }
 
-struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call, const struct evd_study *study) {
+const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_profile **profiles =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile *, summary->profiles.count);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        EVD_WANT(call, PROFILE, summary->profiles.items[i].profile, &profiles[i]);
+    return profiles;
+}
+
+struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call, const struct evd_study *study,
+                                                          const struct evd_profile *const *profiles) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     if (summary->profiles.count == 0) return NULL;
     struct evd_screening_entry_view *views =
@@ -26,9 +36,11 @@ struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call,
         const struct evd_vote *own = evd_screening_vote(entry, call->caller);
         views[i].profile = entry->profile;
         if (own != NULL) views[i].own = evd_arena_copy(evd_call_arena(call), own, sizeof *own);
-        if (entry->outcome == NULL) continue;
-        views[i].vote_count = (int64_t)entry->outcome->inputs.count;
-        if (sees_votes(call, entry->outcome)) views[i].outcome = entry->outcome;
+        if (profiles[i] == NULL) continue;
+        struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profiles[i], evd_call_arena(call));
+        views[i].updating = !evd_screening_is_current(entry, profiles[i]);
+        views[i].vote_count = (int64_t)outcome->inputs.count;
+        if (sees_votes(call, outcome)) views[i].outcome = outcome;
     }
     return views;
 }
@@ -44,6 +56,7 @@ static struct evd_decision_view *decision_view(struct evd_call *call, const stru
                                      .profile_version = decision->profile_seq,
                                      .previous = decision->previous,
                                      .inputs = decision->inputs,
+                                     .unblinded = decision->unblinded,
                                      .at = decision->decided_at};
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }

@@ -44,7 +44,8 @@ static struct evd_form_entry_view form_view_of(struct evd_call *call, const stru
     return view;
 }
 
-static struct evd_study_view view_of(struct evd_call *call, const struct evd_study *study) {
+static struct evd_study_view view_of(struct evd_call *call, const struct evd_study *study,
+                                     const struct evd_profile *const *profiles) {
     struct evd_study_view view = {.id = study->base.id,
                                   .version = study->base.version,
                                   .stamp = study->base.stamp,
@@ -73,7 +74,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
     }
     if (study->summary == NULL) return view;
     view.presence = evd_presence_of(call, study);
-    view.screening.items = evd_screening_entries_of(call, study);
+    view.screening.items = evd_screening_entries_of(call, study, profiles);
     view.screening.count = study->summary->profiles.count;
     view.forms.count = study->summary->forms.count;
     view.forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, view.forms.count);
@@ -84,6 +85,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
 
 struct get_study {
     const struct evd_study *study;
+    const struct evd_profile **profiles;
 };
 
 static void get_read(struct evd_call *call) {
@@ -91,10 +93,12 @@ static void get_read(struct evd_call *call) {
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     evd_reader_fetch(call);
     if (!evd_study_is_there(state->study)) state->study = NULL;
+    if (state->study != NULL) state->profiles = evd_screening_profiles_want(call, state->study);
 }
 
 static void get_derive(struct evd_call *call) {
-    struct evd_study_view view = view_of(call, ((struct get_study *)call->state)->study);
+    const struct get_study *state = call->state;
+    struct evd_study_view view = view_of(call, state->study, state->profiles);
     evd_call_receipt(call, &evd_type_study_view, &view);
 }
 
@@ -114,6 +118,7 @@ struct list_studies {
     struct evd_page_scan page;
     const struct evd_stage_rules *rules;
     const struct evd_session_draft **drafts; /* the caller's on the stage's form, by study */
+    const struct evd_profile ***profiles;    /* by study */
 };
 
 static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies, .answer = &evd_type_study_page};
@@ -137,6 +142,9 @@ static void list_read(struct evd_call *call) {
     bool filtered = call->page.state.bytes != NULL;
     evd_reader_fetch(call);
     evd_list_read(call, &by_random_key, NULL, filtered ? EVD_LIMIT_PAGE : 0, &state->page);
+    state->profiles = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile **, state->page.count);
+    for (size_t i = 0; i < state->page.count; i++)
+        state->profiles[i] = evd_screening_profiles_want(call, (const struct evd_study *)state->page.records[i]);
     if (filtered) state->rules = evd_workflow_stage(evd_workflow_read(call), call->page.stage);
     if (state->rules == NULL) return;
     state->drafts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, state->page.count);
@@ -178,14 +186,15 @@ static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
 }
 
 static void list_derive(struct evd_call *call) {
-    struct evd_page_scan *page = &((struct list_studies *)call->state)->page;
+    struct list_studies *state = call->state;
+    struct evd_page_scan *page = &state->page;
     struct evd_study_view *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study_view, page->count);
     int wanted = evd_names_find(&evd_names_pool_state, call->page.state);
     size_t shown = 0, examined = 0;
     while (examined < page->count && shown < call->page.limit) {
         const struct evd_study *study = study_at(page, examined++);
         if (wanted == 0 || pool_state_of(call, examined - 1) == (enum evd_pool_state)wanted)
-            items[shown++] = view_of(call, study);
+            items[shown++] = view_of(call, study, state->profiles[examined - 1]);
     }
     page->more |= examined < page->count;
     page->count = examined;
