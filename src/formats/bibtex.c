@@ -200,7 +200,7 @@ static bool next_entry(struct evd_references *references, struct evd_reference_r
         } else {
             parser->rest = tail(text, 1 + find_any(tail(text, 1), begins(text, "%") ? "\r\n" : "@%\r\n"));
             struct evd_text ignored = strip(head(text, text.size_bytes - parser->rest.size_bytes));
-            if (evd_tagged_detect(ignored) != NULL)
+            if (evd_tagged_detect(ignored) != NULL || evd_references_starts_table(references, ignored))
                 return evd_references_fail_mixed(references, first + is_among(text.bytes[0], "\r\n"));
         }
         advance(references->source, parser, text);

@@ -18,6 +18,12 @@ static bool is_table_header(const struct evd_references *references, struct evd_
     return known == 2;
 }
 
+/* Prose and search histories list field names too, but with a space after the separator. */
+bool evd_references_starts_table(const struct evd_references *references, struct evd_text line) {
+    (void)consume(&line, UTF8_BOM);
+    return !contains(line, ", ") && !contains(line, "; ") && !contains(line, "=") && is_table_header(references, line);
+}
+
 bool evd_references_fail_mixed(struct evd_references *references, int64_t line) {
     return evd_source_failf(references->source, EVD_ERROR_UNREADABLE_FILE,
                             "Line %lld: Records in another format start here. Import each export as a file of its own.",

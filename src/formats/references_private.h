@@ -28,6 +28,9 @@ bool evd_bibtex_detect(struct evd_text text);
 /** Is it the name of a column that is read? `context` is the evd_reference_options. */
 bool evd_reference_column_is_known(const void *context, struct evd_text name);
 
+/** Is this line, found between records, the header of an appended table? */
+bool evd_references_starts_table(const struct evd_references *references, struct evd_text line);
+
 /** Refuse a file that changes format at this line. Returns false. */
 bool evd_references_fail_mixed(struct evd_references *references, int64_t line);
 

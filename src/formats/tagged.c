@@ -173,7 +173,8 @@ static bool read_lines(struct evd_references *references, struct extent *extent)
             extent->has_start = true;
             parser->is_tight = line.is_tight;
         } else if ((extent->first == 0 || (parser->dialect->end[0] == '\0' && extent->last < parser->line)) &&
-                   starts_other_format(parser, raw)) {
+                   (starts_other_format(parser, raw) ||
+                    (line.tag.size_bytes == 0 && evd_references_starts_table(references, line.value)))) {
             return evd_references_fail_mixed(references, place.row);
         }
         /* A record that lacks its start tag must not vanish into the one above. */

@@ -175,6 +175,10 @@ START_TEST(ovid_text_is_read_below_its_search_history_with_the_source_split) {
 END_TEST
 
 START_TEST(no_record_is_skipped_silently) {
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nER  -\n\"Title\",\"Year\"\nB,2020\n",
+                  "1-3 title=A\nrefused unreadableFile 0 0 \n");
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nER  -\nFields searched: all, title, abstract\n", "1-3 title=A\n");
+    expect_sample("bibtex", "@book{a, title={A}}\nTitle\tYear\nB\t2020\n", "1 title=A\nrefused unreadableFile 0 0 \n");
     expect_sample("bibtex", "@article\n{a, title={A}}\n@book\n  {b, title={B}}\n", "1-2 title=A\n3-4 title=B\n");
     expect_sample("bibtex", "@book{a, title={A}}\nTY  - JOUR\nTI  - B\nER  - \n",
                   "1 title=A\nrefused unreadableFile 0 0 \n");
