@@ -43,14 +43,14 @@ struct evd_inflight *evd_inflight_new(void) {
     return registry;
 }
 
-static struct stripe *stripe_of(struct evd_inflight *registry, const struct evd_call *call) {
-    return &registry->stripes[(call->ids.project.bytes[0] ^ call->ids.project.bytes[15]) % STRIPES];
+static struct stripe *stripe_of(struct evd_inflight *registry, evd_uuid project) {
+    return &registry->stripes[(project.bytes[0] ^ project.bytes[15]) % STRIPES];
 }
 
 /* The epoch is read under the mutex: whoever looks at the stripe after an epoch was seen finds either this attempt, or
  * that it will carry that epoch. */
 void evd_inflight_enter(struct evd_inflight *registry, struct evd_call *call) {
-    struct stripe *stripe = stripe_of(registry, call);
+    struct stripe *stripe = stripe_of(registry, call->ids.project);
     (void)pthread_mutex_lock(&stripe->mutex);
     call->in_flight = (struct evd_inflight_entry){.previous = stripe->newest,
                                                   .project = call->ids.project,
@@ -93,7 +93,7 @@ static void end_entry(struct stripe *stripe, const struct evd_inflight_entry *en
 }
 
 struct evd_call *evd_inflight_leave(struct evd_inflight *registry, struct evd_call *call) {
-    struct stripe *stripe = stripe_of(registry, call);
+    struct stripe *stripe = stripe_of(registry, call->in_flight.project);
     struct evd_call *drained = NULL;
     (void)pthread_mutex_lock(&stripe->mutex);
     end_entry(stripe, &call->in_flight, &drained);
@@ -123,7 +123,7 @@ static void linger(struct stripe *stripe, const struct evd_inflight_entry *entry
 }
 
 void evd_inflight_linger(struct evd_inflight *registry, struct evd_call *call, int64_t until_ms) {
-    struct stripe *stripe = stripe_of(registry, call);
+    struct stripe *stripe = stripe_of(registry, call->in_flight.project);
     struct evd_call *drained = NULL;
     until_ms += LINGER_STEP_MS - until_ms % LINGER_STEP_MS;
     (void)pthread_mutex_lock(&stripe->mutex);
@@ -136,7 +136,7 @@ void evd_inflight_linger(struct evd_inflight *registry, struct evd_call *call, i
 }
 
 bool evd_inflight_drained(struct evd_inflight *registry, struct evd_call *call) {
-    struct stripe *stripe = stripe_of(registry, call);
+    struct stripe *stripe = stripe_of(registry, call->ids.project);
     size_t remaining = 0;
     (void)pthread_mutex_lock(&stripe->mutex);
     for (const struct evd_inflight_entry *entry = stripe->newest; entry != NULL; entry = entry->previous)

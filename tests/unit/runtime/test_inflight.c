@@ -218,6 +218,16 @@ START_TEST(barriers_raised_while_attempts_come_and_go_are_each_told_once) {
 }
 END_TEST
 
+START_TEST(an_attempt_that_chooses_its_project_leaves_the_one_it_entered) {
+    begin();
+    enter(0);
+    calls[0].ids.project.bytes[0]++;
+    ck_assert_ptr_null(leave(0));
+    ck_assert(evd_inflight_drained(registry, &barrier));
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("runtime: the in-flight registry", with_nothing_registered_a_barrier_waits_for_nothing,
               a_barrier_is_told_by_the_last_of_the_attempts_before_it_in_whatever_order_they_end,
               an_attempt_begun_after_the_barrier_does_not_matter,
@@ -227,4 +237,5 @@ EVD_TEST_MAIN("runtime: the in-flight registry", with_nothing_registered_a_barri
               who_waits_longer_than_its_deadline_is_told_that_something_remains,
               what_may_land_until_the_same_second_lingers_as_one_and_holds_up_all_it_held_up,
               an_epoch_is_settled_when_all_that_did_not_know_of_it_have_ended,
-              barriers_raised_while_attempts_come_and_go_are_each_told_once)
+              barriers_raised_while_attempts_come_and_go_are_each_told_once,
+              an_attempt_that_chooses_its_project_leaves_the_one_it_entered)
