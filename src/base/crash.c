@@ -39,7 +39,14 @@ static void choose(void) {
     atomic_store(&passes_left, passes);
 }
 
+static _Thread_local bool is_muted;
+
+void evd_crash_points_mute(bool muted) {
+    is_muted = muted;
+}
+
 void evd_crash_point_pass(enum evd_crash_point point) {
+    if (is_muted) return;
     (void)pthread_once(&chosen_once, choose);
     if (chosen == (int)point && atomic_fetch_sub(&passes_left, 1) == 1) (void)raise(SIGKILL);
 }

@@ -86,7 +86,7 @@ void evd_running_begin(struct evd_running *running) {
         evd_hand_done(&running->hand.call);
         return;
     }
-    EVD_CRASH_POINT(STEP_CHOSEN);
+    if (!running->hand.is_background) EVD_CRASH_POINT(STEP_CHOSEN);
     ask(running, driven->stand.requested_by,
         evd_operation_step_id(driven->operation, running->step.name, running->step.number));
 }
@@ -120,7 +120,7 @@ static bool take_note(struct evd_running *running) {
     running->hand.is_background = seen->requested_at == 0;
     running->driven.plan = plan_of(running->hand.driver, seen->kind);
     if (running->driven.plan == NULL) return get_stuck(running, EVD_OK);
-    if (running->need == EVD_RUNNING_NEEDS_TAKE_OVER) EVD_CRASH_POINT(TAKEN_OVER);
+    if (running->need == EVD_RUNNING_NEEDS_TAKE_OVER && !running->hand.is_background) EVD_CRASH_POINT(TAKEN_OVER);
     running->was_taken_over = running->need == EVD_RUNNING_NEEDS_TAKE_OVER;
     if (is_new && observer->begun != NULL) observer->begun(observer->self, &running->driven, running->was_taken_over);
     running->need = EVD_RUNNING_NEEDS_STEP;
@@ -131,7 +131,7 @@ static bool go_on(struct evd_running *running) {
     running->hand.pauses = 0;
     running->hand.due_ms = running->step.pause_ms > 0 ? now_ms(running->hand.driver) + running->step.pause_ms : 0;
     if (running->need != EVD_RUNNING_NEEDS_STEP) return take_note(running);
-    EVD_CRASH_POINT(STEP_ANSWERED);
+    if (!running->hand.is_background) EVD_CRASH_POINT(STEP_ANSWERED);
     running->driven.stopped_by = EVD_OK;
     if (running->hand.call.replayed) /* it took effect before, so what it left is in the record only */
         running->need = EVD_RUNNING_NEEDS_LOOK;

@@ -236,7 +236,9 @@ static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
     }
     evd_inflight_enter(runtime->in_flight, call);
     EVD_CALL_CRASH_POINT(call, ATTEMPT_REGISTERED);
+    evd_crash_points_mute(call->is_background); /* for the points inside the store */
     bool again = evd_attempt_run(runtime, call);
+    evd_crash_points_mute(false);
     evd_locking_end_attempt(call);
     leave_registry(runtime, call);
     if (again)

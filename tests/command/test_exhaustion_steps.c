@@ -7,7 +7,7 @@
 
 #include "evidenced/commands/plans.h"
 
-enum { PLANS_MOST = 8 };
+enum { PLANS_MOST = EVD_END_OF_operation_kind };
 
 static struct house house;
 static struct imports imports;

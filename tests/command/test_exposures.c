@@ -195,7 +195,7 @@ END_TEST
 START_TEST(every_command_that_makes_a_version_takes_exposures) {
     begin();
     char *revision = others_revision(house.study, 1), *shown = json_of("['%s']", revision);
-    struct extraction other = extraction_add(&house, 1, "[{'id':'q1','label':'Q','kind':'text'}]");
+    struct extraction other = extraction_add(&house, 1, "[{'id':'q1','label':'Q','shared':true,'kind':'text'}]");
     struct reply in_other = extraction_save(&house, other, 1, 10, NULL, "q1", "one", NULL);
     struct reply saved =
         make_version(&evd_command_save, 11, NULL,

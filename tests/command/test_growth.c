@@ -80,7 +80,7 @@ START_TEST(the_store_calls_that_show_outdated_answers_do_not_grow_with_their_num
     house_furnish(&house, 200, 9);
     char *list = json_of("%s", "[");
     for (unsigned i = 1; i <= 200; i++) {
-        char *longer = json_of("%s%s{'id':'q%u','label':'Q','kind':'text'}", list, i == 1 ? "" : ",", i);
+        char *longer = json_of("%s%s{'id':'q%u','label':'Q','shared':true,'kind':'text'}", list, i == 1 ? "" : ",", i);
         free(list);
         list = longer;
     }

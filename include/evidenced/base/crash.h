@@ -7,6 +7,8 @@
 #ifndef EVIDENCED_BASE_CRASH_H
 #define EVIDENCED_BASE_CRASH_H
 
+#include <stdbool.h>
+
 #define EVD_CRASH_POINTS(X)                                                                                            \
     X(ATTEMPT_REGISTERED, "attempt-registered", "the attempt is registered in flight, nothing was read")               \
     X(SNAPSHOT_READ, "snapshot-read", "the snapshot was read, nothing was decided")                                    \
@@ -33,8 +35,11 @@ const char *evd_crash_point_meaning(enum evd_crash_point point);
 #ifdef EVD_TEST
 void evd_crash_point_pass(enum evd_crash_point point);
 #define EVD_CRASH_POINT(id) evd_crash_point_pass(EVD_CRASH_##id)
+/** While muted, this thread passes no crash point: background work must not use up the one a test chose. */
+void evd_crash_points_mute(bool muted);
 #else
-#define EVD_CRASH_POINT(id) ((void)0)
+#define evd_crash_points_mute(muted) ((void)0)
+#define EVD_CRASH_POINT(id)          ((void)0)
 #endif
 
 #endif
