@@ -20,6 +20,7 @@ const char *evd_notice_message(struct evd_name kind) {
         [EVD_NOTICE_OPERATION_STALLED] = "An operation that you started has passed its time limit",
         [EVD_NOTICE_WORKLOAD_CHANGED] = "The work available to you in a stage has changed",
         [EVD_NOTICE_CLAIM_RELEASED] = "An administrator released your hold on a study",
+        [EVD_NOTICE_DRAFT_RELEASED] = "An administrator released the editing lease of your draft",
     };
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
     return known ? messages[kind.value] : "You have a new notice";

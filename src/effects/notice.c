@@ -16,17 +16,21 @@ static bool is_first_use(struct evd_call *call, evd_uuid id) {
     return true;
 }
 
+static evd_uuid occurrence_of(struct evd_notice notice, evd_uuid cause) {
+    const struct evd_text parts[] = {evd_name_text(&evd_names_notice_kind, evd_name_of(notice.kind)),
+                                     evd_uuid_part(&notice.subject), evd_uuid_part(&notice.study),
+                                     evd_uuid_part(&cause)};
+    return evd_uuid_derive("notice", parts, sizeof parts / sizeof *parts);
+}
+
 static struct evd_intent intent_of(struct evd_call *call, struct evd_notice notice) {
     struct evd_notice_content *content = EVD_NEW(evd_call_arena(call), struct evd_notice_content);
     evd_uuid cause = evd_made_id("cause", call->ids.project, call->command_id,
                                  evd_command_is_ledgered(call->command) ? 0 : (uint64_t)call->stamp);
-    const struct evd_text parts[] = {evd_name_text(&evd_names_notice_kind, evd_name_of(notice.kind)),
-                                     evd_uuid_part(&notice.subject), evd_uuid_part(&notice.study),
-                                     evd_uuid_part(&cause)};
     *content = (struct evd_notice_content){.kind = evd_name_of(notice.kind),
                                            .subject = notice.subject,
                                            .study = notice.study,
-                                           .occurrence = evd_uuid_derive("notice", parts, sizeof parts / sizeof *parts),
+                                           .occurrence = occurrence_of(notice, cause),
                                            .caused = call->stamp};
     return (struct evd_intent){.base.id = content->occurrence,
                                .project = call->ids.project,
@@ -69,6 +73,17 @@ void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd
 
 void evd_notify(struct evd_call *call, struct evd_notice notice, evd_uuid person) {
     evd_notify_each(call, notice, (struct evd_uuids){&person, 1});
+}
+
+void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person) {
+    enum { DAY_MS = 86400000 };
+    struct evd_intent intent = intent_of(call, notice);
+    intent.due_at = (call->now_ms / DAY_MS + 1) * DAY_MS;
+    intent.content->occurrence =
+        occurrence_of(notice, evd_made_id("day", call->ids.project, person, (uint64_t)intent.due_at));
+    intent.base.id = intent.content->occurrence;
+    intent.recipients = (struct evd_uuids){&person, 1};
+    if (is_first_use(call, intent.base.id)) EVD_INSERT_ONCE(call, intent, &intent);
 }
 
 void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum evd_capability capability) {

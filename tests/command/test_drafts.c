@@ -479,6 +479,9 @@ START_TEST(a_release_lets_another_tab_write_and_shows_nobody_the_text) {
     reply_done(&seen);
     done(ask(&house, &evd_command_release_draft, ids, person(1), command_id(1), NULL), EVD_REFUSED);
     done(ask(&house, &evd_command_release_draft, ids, house.admin, command_id(2), NULL), EVD_OK);
+    seen = ask_ok(&house, &evd_command_list_inbox, ids, person(1), evd_uuid_nil(), NULL);
+    ck_assert_ptr_nonnull(strstr(seen.text, "draftReleased"));
+    reply_done(&seen);
     right.etag = left.etag;
     put_ok(&right, "q1", "taken");
     done(put(&left, "q1", "more"), EVD_DRAFT_LEASE_HELD);

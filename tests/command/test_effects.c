@@ -1,5 +1,6 @@
 /* The dispatcher and the statistics under crashes, races and an injected clock. */
 #include "../support/behind.h"
+#include "../support/imports.h"
 #include "../support/review.h"
 #include "../support/scripted_store.h"
 
@@ -298,10 +299,61 @@ START_TEST(progress_is_exact_through_racing_folds_and_a_recount_repairs_damage) 
 }
 END_TEST
 
+START_TEST(an_import_notifies_its_requester_once) {
+    struct imports imports;
+    begin();
+    imports_open(&imports, &house);
+    (void)imports_begin(&imports, 1, &(struct import_file){.content = "title\nA\n"});
+    imports_run(&imports);
+    fan_out();
+    ck_assert_ptr_nonnull(strstr(request(&evd_command_list_inbox, 0, NULL)->text, "operationFinished"));
+    ck_assert_uint_eq(inbox_total(), 1);
+    imports_close(&imports);
+    end();
+}
+END_TEST
+
+static unsigned visits;
+
+static void count_visit(struct evd_call *call) {
+    visits++;
+    evd_job_fold_statistics.command->read(call);
+}
+
+static unsigned visits_in(struct evd_driver *driver, unsigned rounds) {
+    visits = 0;
+    for (unsigned i = 0; i < rounds; i++) {
+        evd_test_clock_advance(&house.clock, evd_job_fold_statistics.period_ms);
+        while (evd_driver_step(driver)) {
+        }
+    }
+    return visits;
+}
+
+START_TEST(the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit) {
+    struct evd_job job = evd_job_fold_statistics;
+    struct evd_command counted = *job.command;
+    const struct evd_job *const jobs[] = {&job, NULL};
+    counted.read = count_visit;
+    job.command = &counted;
+    begin();
+    struct evd_driver *driver =
+        evd_driver_open(&(struct evd_driver_options){.runtime = house.runtime, .clock = house.time, .jobs = jobs});
+    ck_assert_uint_gt(visits_in(driver, 3), 0);
+    ck_assert_uint_eq(visits_in(driver, job.idle_rounds), 1);
+    (void)review_complete(&house, 1, house.study, "[{'question':'q1','value':'a'}]");
+    ck_assert_uint_eq(visits_in(driver, 1), 1);
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_pending_progress, NULL, 0), 0);
+    evd_driver_close(driver);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: effects", notices_are_inline_up_to_the_limit_and_a_retry_or_replay_adds_none,
               a_fan_out_survives_restarts_and_a_second_dispatcher,
               only_an_operation_still_running_at_its_limit_is_reported_as_stalled,
               an_expired_mail_lease_is_taken_over_and_sent_mail_is_not_repeated,
               failing_mail_backs_off_is_abandoned_and_then_expires,
               queued_mail_is_dropped_after_opting_out_or_leaving_the_project,
-              progress_is_exact_through_racing_folds_and_a_recount_repairs_damage)
+              progress_is_exact_through_racing_folds_and_a_recount_repairs_damage,
+              an_import_notifies_its_requester_once, the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit)

@@ -226,8 +226,82 @@ START_TEST(verify_finds_each_lost_record) {
 }
 END_TEST
 
+static long long unread_after_dispatch(void) {
+    for (unsigned i = 0; i < 5; i++)
+        ck_assert_int_eq(reconciling_ask(&run, evd_job_fan_out.command, 0, NULL), EVD_OK);
+    EXPECT(OK, list_inbox, 3, NULL);
+    return number_of(&run.last, "unread");
+}
+
+START_TEST(notices_about_candidates_arrive_once_at_midnight) {
+    enum { DAY_MS = 86400000 };
+    begin();
+    evd_test_clock_advance(&house.clock, DAY_MS - evd_clock_wall_ms(house.time) % DAY_MS);
+    start(3);
+    EXPECT(OK, request_review, 3, NULL);
+    for (unsigned who = 1; who <= 2; who++) {
+        pass_minutes(700);
+        EXPECT(OK, get_session, who, NULL);
+        EXPECT(OK, complete, who,
+               "{'stage':$stage,'formVersion':1,'baseVersion':$versionId,'draft':null,'answers':[]}");
+        ck_assert_int_eq(unread_after_dispatch(), 0);
+    }
+    pass_minutes(40);
+    ck_assert_int_eq(unread_after_dispatch(), 2);
+    ck_assert(strstr(run.last.text, "inputsChanged") != NULL && strstr(run.last.text, "reviewReturned") != NULL);
+    ck_assert_ptr_nonnull(strstr(seen("at"), "T00:00:00"));
+    end(true);
+}
+END_TEST
+
+static void expect_choice(const char *member, const char *value) {
+    const struct reply answer = {
+        .body = json_array_get(json_object_get(json_object_get(run.last.body, member), "answers"), 0)};
+    ck_assert_str_eq(text_of(&answer, "value"), value);
+}
+
+START_TEST(a_started_assignment_is_released_when_its_owner_loses_the_role) {
+    for (int stays = 0; stays < 2; stays++) {
+        begin();
+        EXPECT(OK, assign_task, 0, NULL);
+        start(3);
+        EXPECT(OK, save_reconciliation, 3, NULL);
+        run_expiry();
+        ck_assert(is_assigned());
+        EXPECT(OK, set_member, 0,
+               stays ? "{'investigatorId':$person,'roles':['reviewer']}" : "{'investigatorId':$person,'roles':[]}");
+        run_expiry();
+        ck_assert(!is_assigned());
+        start(0);
+        expect_choice("saved", "chosen");
+        end(true);
+    }
+}
+END_TEST
+
+START_TEST(a_refused_autosave_and_save_are_kept_for_their_author_beside_the_draft) {
+    begin();
+    start(3);
+    EXPECT(OK, put_reconciliation_draft, 3, NULL);
+    EXPECT(STALE_BASE, put_reconciliation_draft, 3,
+           "{'generation':1,'draftEtag':0,'baseVersion':null," RECONCILING_CHOICE("other tab") "}");
+    release();
+    EXPECT(TASK_HELD, save_reconciliation, 3, NULL);
+    house_restart(&house);
+    EXPECT(OK, get_comparison, 3, NULL);
+    expect_choice("draft", "typed");
+    expect_choice("refusedAutosave", "other tab");
+    expect_choice("refusedSave", "chosen");
+    EXPECT(OK, get_comparison, 0, NULL);
+    ck_assert_ptr_null(strstr(run.last.text, "refused"));
+    end(true);
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: gold", a_candidate_that_changes_first_stops_gold_and_complete_anyway_publishes_what_was_seen,
               the_second_of_two_publications_gets_goldChanged, a_task_has_one_editor_and_a_released_one_cannot_save,
               an_assignment_warns_once_and_expires_unless_its_start_commits_first,
               a_query_never_moves_to_a_newer_answer, gold_of_unknown_fate_is_published_once_after_a_restart,
-              verify_finds_each_lost_record)
+              verify_finds_each_lost_record, notices_about_candidates_arrive_once_at_midnight,
+              a_started_assignment_is_released_when_its_owner_loses_the_role,
+              a_refused_autosave_and_save_are_kept_for_their_author_beside_the_draft)

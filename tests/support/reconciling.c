@@ -31,7 +31,7 @@ static const struct {
     {&evd_command_list_queries, 3, 4, NULL},
     {&evd_command_claim_query, 3, 13, "{}"},
     {&evd_command_resolve_query, 3, 16, "{'generation':1,'accept':false,'reply':'No.'}"},
-    {&evd_command_approve_unanimous, 0, 6, "{}"},
+    {&evd_command_approve_unanimous, 0, 7, "{}"},
 };
 
 /* Without `seen`, members get placeholder values of the right type. */

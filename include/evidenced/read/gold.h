@@ -18,6 +18,9 @@ evd_uuid evd_input_etag(struct evd_uuids inputs);
 /** The key of the caller's draft of the task that the path names. */
 evd_uuid evd_reconciliation_draft_id(const struct evd_call *call);
 
+/** The key of the copy of the caller's last refused autosave, or else of their last refused Save or Complete. */
+evd_uuid evd_refused_resolution_id(const struct evd_call *call, bool of_autosave);
+
 /**
  * Read these session versions as candidates, with the newest form version among them; evd_compare comes next.
  * `comparison` is zeroed, or was used for another study in this attempt.

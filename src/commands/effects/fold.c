@@ -4,7 +4,7 @@
 #include "evidenced/effects/statistics.h"
 #include "evidenced/operation/job.h"
 
-enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000 };
+enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000, FOLD_IDLE_ROUNDS = 150 };
 
 struct fold {
     struct evd_pending pending;
@@ -49,7 +49,7 @@ static const struct evd_command fold_statistics = {EVD_JOB_COMMAND("FoldStatisti
                                                    .derive = fold_derive};
 
 const struct evd_job evd_job_fold_statistics = {
-    .command = &fold_statistics, .period_ms = FOLD_PERIOD_MS, .per_project = true};
+    .command = &fold_statistics, .period_ms = FOLD_PERIOD_MS, .per_project = true, .idle_rounds = FOLD_IDLE_ROUNDS};
 
 struct rebuild {
     const struct evd_stage *stage;

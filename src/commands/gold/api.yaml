@@ -211,6 +211,8 @@ types:
       saved: "The last saved resolution."
       draft: "The caller's autosave."
       draftBaseVersion: "The version that the draft is based on."
+      refusedAutosave: "The resolution of the caller's last refused autosave. It may be older than `saved`."
+      refusedSave: "The resolution of the caller's last refused Save or Complete. It may be older than `saved`."
       draftEtag: "The etag of the caller's draft; 0 before the first."
   gold_answer:
     description: An accepted answer.

@@ -1,6 +1,7 @@
 /* Maintaining the task queues: on every study write, for older studies, and when assignments fall due. */
 #include "commands/gold/gold.h"
 #include "evidenced/operation/job.h"
+#include "evidenced/records/keys.h"
 
 enum { BACKFILL_BATCH = 200, EXPIRY_BATCH = 32 };
 
@@ -9,11 +10,11 @@ static void notice_changes(struct evd_call *call, const struct evd_study_update 
     evd_uuid study = update->study->base.id;
     if (task->claim != NULL &&
         !evd_uuid_equal(evd_task_fingerprint(update->before, form), evd_task_fingerprint(update->study, form)))
-        evd_notify(call, EVD_TASK_NOTICE(INPUTS_CHANGED, study, form), task->claim->editor);
+        evd_notify_next_day(call, EVD_TASK_NOTICE(INPUTS_CHANGED, study, form), task->claim->editor);
     if (task->review == NULL) return;
     const struct evd_summary_member *member = evd_task_reviewer(update->study, form, task->review->reviewer);
     if (member->version_seq == task->review->base_seq || member->state.value == EVD_SESSION_SAVED_INCOMPLETE) return;
-    evd_notify(call, EVD_TASK_NOTICE(REVIEW_RETURNED, study, form), task->review->requested_by);
+    evd_notify_next_day(call, EVD_TASK_NOTICE(REVIEW_RETURNED, study, form), task->review->requested_by);
     evd_task_change(update->study, form, evd_call_arena(call))->review = NULL;
 }
 
@@ -84,20 +85,37 @@ const struct evd_job evd_job_backfill_tasks = {.command = &backfill_tasks, .per_
 /* Assignments: one warning, then expiry. The Study write makes both conflict with a start. */
 
 struct due {
+    evd_uuid former_owner; /* nil unless this run releases the tasks of somebody who lost the role */
     const struct evd_study *studies[EXPIRY_BATCH];
     struct evd_study_update *updates;
     size_t count;
 };
 
-static void due_read(struct evd_call *call) {
-    struct due *state = EVD_CALL_STATE(call, due);
+/* The first owner of a task who may no longer reconcile, or nil. Reads one entry per owner. */
+static evd_uuid find_former_owner(struct evd_call *call) {
+    struct evd_value after[] = {{.kind = EVD_VALUE_UUID}, {.kind = EVD_VALUE_UUID}, {.kind = EVD_VALUE_UUID}};
+    const struct evd_scan scan = {.index = EVD_INDEX_tasks_of_owner, .after = after, .limit = 1};
+    const struct evd_membership *membership;
+    memset(&after[1].uuid, UINT8_MAX, sizeof after[1].uuid);
+    do {
+        const struct evd_task_entry *const *entries;
+        size_t count;
+        evd_reader_scan(call, &scan, &entries, &count);
+        if (count == 0) return evd_uuid_nil();
+        after[0].uuid = entries[0]->owner;
+        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, after[0].uuid), &membership);
+        evd_reader_fetch(call);
+    } while (evd_authority_has(membership, EVD_CAN_SEE_OTHERS));
+    return after[0].uuid;
+}
+
+static void read_batch(struct evd_call *call, struct due *state, const struct evd_scan *scan, int64_t due_by_ms) {
     const struct evd_task_entry *const *entries;
     const struct evd_study *found[EXPIRY_BATCH] = {NULL};
     size_t count;
     evd_reader_fetch(call);
-    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_due_assignments, .limit = EXPIRY_BATCH}, &entries,
-                    &count);
-    for (size_t i = 0; i < count && entries[i]->due_at <= call->now_ms; i++)
+    evd_reader_scan(call, scan, &entries, &count);
+    for (size_t i = 0; i < count && entries[i]->due_at <= due_by_ms; i++)
         EVD_WANT(call, STUDY, entries[i]->study, &found[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
@@ -108,6 +126,26 @@ static void due_read(struct evd_call *call) {
     }
     if (state->count > 0)
         state->updates = evd_study_updates_read(call, evd_workflow_read(call), state->studies, state->count);
+}
+
+static void due_read(struct evd_call *call) {
+    struct due *state = EVD_CALL_STATE(call, due);
+    read_batch(call, state, &(struct evd_scan){.index = EVD_INDEX_due_assignments, .limit = EXPIRY_BATCH},
+               call->now_ms);
+    if (state->count > 0) return;
+    state->former_owner = find_former_owner(call);
+    const struct evd_value owner = {.kind = EVD_VALUE_UUID, .uuid = state->former_owner};
+    const struct evd_scan owned = {
+        .index = EVD_INDEX_tasks_of_owner, .equal = &owner, .equal_count = 1, .limit = EXPIRY_BATCH};
+    if (!evd_uuid_is_nil(state->former_owner)) read_batch(call, state, &owned, INT64_MAX);
+}
+
+static void release_if_owned(struct evd_gold_task *task, evd_uuid owner) {
+    bool assigned = task->assignment != NULL && evd_uuid_equal(task->assignment->assignee, owner);
+    bool claimed = task->claim != NULL && evd_uuid_equal(task->claim->editor, owner);
+    if (assigned) task->assignment = NULL;
+    if (claimed) task->claim = NULL;
+    if ((assigned || claimed) && task->claim == NULL) task->generation++;
 }
 
 static void warn_or_expire(struct evd_call *call, struct evd_study *study, struct evd_gold_task *task) {
@@ -127,8 +165,11 @@ static void due_derive(struct evd_call *call) {
     for (size_t i = 0; i < state->count; i++) {
         const struct evd_canonical_summary *stored = evd_summary_of(state->studies[i]);
         struct evd_study *study = state->updates[i].study;
-        for (size_t at = 0; at < stored->tasks.count; at++)
-            warn_or_expire(call, study, evd_task_change(study, stored->tasks.items[at].form, evd_call_arena(call)));
+        for (size_t at = 0; at < stored->tasks.count; at++) {
+            struct evd_gold_task *task = evd_task_change(study, stored->tasks.items[at].form, evd_call_arena(call));
+            release_if_owned(task, state->former_owner);
+            warn_or_expire(call, study, task);
+        }
         study->maintenance_sequence++;
         evd_study_update_write(call, &state->updates[i]);
     }

@@ -6,7 +6,8 @@
 
 struct reconciling {
     struct evd_task_reads read;
-    struct evd_reconciliation_draft *draft; /* mutable; version 0 when none is stored */
+    struct evd_reconciliation_draft *draft;      /* mutable; version 0 when none is stored */
+    const struct evd_reconciliation_draft *copy; /* of the last refused request of this kind */
     struct evd_comparison comparison;
     struct evd_errors errors;
     evd_uuid current_etag, version;
@@ -14,12 +15,33 @@ struct reconciling {
     struct evd_gold_publication *publication; /* NULL for a Save */
 };
 
+static evd_uuid copy_id(const struct evd_call *call) {
+    return evd_refused_resolution_id(call, call->command == &evd_command_put_reconciliation_draft);
+}
+
 static void draft_read(struct evd_call *call) {
     struct reconciling *state = EVD_CALL_STATE(call, reconciling);
     const struct evd_reconciliation_draft *stored, fresh = {.base.id = evd_reconciliation_draft_id(call)};
     EVD_WANT(call, RECONCILIATION_DRAFT, fresh.base.id, &stored);
+    EVD_WANT(call, RECONCILIATION_DRAFT, copy_id(call), &state->copy);
     state->read = evd_task_read(call);
     state->draft = EVD_CHANGE(call, reconciliation_draft, stored == NULL ? &fresh : stored);
+}
+
+/* A refused resolution is stored beside the draft, which may hold another tab's work. */
+static void keep_copy(struct evd_call *call, struct evd_resolution *resolution, evd_uuid base_version) {
+    const struct reconciling *state = call->state;
+    const struct evd_reconciliation_draft fresh = {.base.id = copy_id(call)};
+    struct evd_draft_content content = evd_resolution_content(resolution);
+    if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS) || call->outcome.reason == EVD_REASON_WRITER_FLOOR)
+        return;
+    if (state->read.task == NULL || state->read.task->generation == 0) return;
+    if (evd_draft_refuse_size(call, &content).code != EVD_OK) return;
+    struct evd_reconciliation_draft *copy =
+        EVD_CHANGE(call, reconciliation_draft, state->copy == NULL ? &fresh : state->copy);
+    copy->resolution = resolution;
+    copy->base_version = base_version;
+    EVD_PUT_RECORD(call, reconciliation_draft, copy);
 }
 
 /* Autosave. The draft is personal, so it is stored even after the claim is lost. */
@@ -40,6 +62,11 @@ static struct evd_outcome draft_refuse(struct evd_call *call) {
     if (request->draft_etag != state->draft->base.version && !is_repeated(call, state->draft))
         return evd_stale_number(call, "draft", request->draft_etag, state->draft->base.version);
     return evd_draft_refuse_size(call, &content);
+}
+
+static void draft_keep(struct evd_call *call) {
+    const struct evd_reconciliation_draft_request *request = call->request;
+    keep_copy(call, request->resolution, request->base_version);
 }
 
 static void draft_derive(struct evd_call *call) {
@@ -76,6 +103,7 @@ const struct evd_command evd_command_put_reconciliation_draft = {
     .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED),
     .read = draft_read,
     .refuse = draft_refuse,
+    .keep = draft_keep,
     .derive = draft_derive,
 };
 
@@ -146,6 +174,11 @@ static struct evd_outcome save_refuse(struct evd_call *call) {
     return ((const struct reconciling *)call->state)->outcome;
 }
 
+static void save_keep(struct evd_call *call) {
+    const struct evd_reconcile_request *request = call->request;
+    keep_copy(call, request->resolution, request->base_version);
+}
+
 static void save_derive(struct evd_call *call) {
     const struct evd_reconcile_request *request = call->request;
     const struct reconciling *state = call->state;
@@ -172,7 +205,7 @@ static void save_derive(struct evd_call *call) {
     EVD_TASK_COMMAND(command_name, tail, EVD_CAN_SEE_OTHERS, reconcile_request, task_receipt),                         \
         .outcomes = EVD_TASK_OUTCOMES(EVD_TASK_HELD, EVD_STALE_BASE, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED,   \
                                       EVD_FORM_VERSION_NOT_RENDERABLE),                                                \
-        .read = save_read, .refuse = save_refuse, .derive = save_derive
+        .read = save_read, .refuse = save_refuse, .keep = save_keep, .derive = save_derive
 
 const struct evd_command evd_command_save_reconciliation = {RECONCILE("SaveReconciliation", "/task/save")};
 const struct evd_command evd_command_complete_reconciliation = {RECONCILE("CompleteReconciliation", "/task/complete")};

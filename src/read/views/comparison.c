@@ -37,6 +37,10 @@ evd_uuid evd_reconciliation_draft_id(const struct evd_call *call) {
     return evd_made_id("reconciliationDraft", evd_task_id(call->ids.study, call->ids.form), call->caller, 0);
 }
 
+evd_uuid evd_refused_resolution_id(const struct evd_call *call, bool of_autosave) {
+    return evd_made_id("refusedResolution", evd_task_id(call->ids.study, call->ids.form), call->caller, of_autosave);
+}
+
 struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,
                                        struct evd_comparison *comparison) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -78,7 +82,7 @@ struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids i
 struct comparing {
     const struct evd_study *study;
     const struct evd_form *form;
-    const struct evd_reconciliation_draft *draft;
+    const struct evd_reconciliation_draft *draft, *refused_autosave, *refused_save;
     const struct evd_reconciliation_version *saved;
     struct evd_uuids current, shown;
     struct evd_comparison comparison;
@@ -90,6 +94,8 @@ static void comparison_read(struct evd_call *call) {
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     EVD_WANT(call, FORM, call->ids.form, &state->form);
     EVD_WANT(call, RECONCILIATION_DRAFT, evd_reconciliation_draft_id(call), &state->draft);
+    EVD_WANT(call, RECONCILIATION_DRAFT, evd_refused_resolution_id(call, true), &state->refused_autosave);
+    EVD_WANT(call, RECONCILIATION_DRAFT, evd_refused_resolution_id(call, false), &state->refused_save);
     evd_reader_fetch(call);
     state->outcome = evd_outcome_of(EVD_NOT_FOUND);
     if (!evd_study_is_there(state->study) || state->form == NULL) return;
@@ -135,6 +141,8 @@ static void comparison_derive(struct evd_call *call) {
         view.draft_base = state->draft->base_version;
         view.draft_etag = state->draft->base.version;
     }
+    if (state->refused_save != NULL) view.refused_save = state->refused_save->resolution;
+    if (state->refused_autosave != NULL) view.refused_autosave = state->refused_autosave->resolution;
     struct evd_errors invalid_pairs; /* Save reports them; the view must stay readable */
     evd_errors_init(&invalid_pairs, evd_call_arena(call));
     evd_compare(comparison, view.draft != NULL ? view.draft : view.saved, &invalid_pairs);
