@@ -3,6 +3,7 @@
  */
 #include "evidenced/base/clock.h"
 #include "evidenced/runtime/reader.h"
+#include "evidenced/runtime/runtime.h"
 #include "operation/private.h"
 
 enum { MOST_PAUSES = 5 }; /* then a periodic job leaves that project to its next round */
@@ -66,6 +67,12 @@ static bool must_retry(const struct evd_scheduled_job *scheduled) {
            (scheduled->job->period_ms == 0 || scheduled->hand.pauses < MOST_PAUSES);
 }
 
+static bool is_skipped(const struct evd_scheduled_job *scheduled, evd_uuid project) {
+    unsigned rounds = scheduled->job->idle_rounds;
+    return rounds > 0 && scheduled->round % rounds != 0 &&
+           evd_runtime_last_commit_ms(scheduled->hand.driver->options.runtime, project) < scheduled->active_since_ms;
+}
+
 void evd_job_settle(struct evd_scheduled_job *scheduled) {
     struct evd_hand *hand = &scheduled->hand;
     struct evd_project_batch *batch = &scheduled->projects;
@@ -84,8 +91,13 @@ void evd_job_settle(struct evd_scheduled_job *scheduled) {
         return;
     else
         batch->next++;
+    while (batch->next < batch->count && is_skipped(scheduled, batch->ids[batch->next]))
+        batch->next++;
     if (batch->next < batch->count || batch->count == EVD_PROJECT_BATCH) return;
     batch->next = batch->count = 0;
+    scheduled->round++;
+    scheduled->active_since_ms = scheduled->last_end_ms;
+    scheduled->last_end_ms = evd_clock_monotonic_ms(options->clock);
     int64_t period_ms = scheduled->job->period_ms;
-    hand->due_ms = period_ms == 0 ? INT64_MAX : evd_clock_monotonic_ms(options->clock) + period_ms;
+    hand->due_ms = period_ms == 0 ? INT64_MAX : scheduled->last_end_ms + period_ms;
 }

@@ -63,6 +63,8 @@ struct evd_scheduled_job {
     struct evd_hand hand;
     const struct evd_job *job;
     struct evd_job_run run;
+    uint64_t round;
+    int64_t last_end_ms, active_since_ms; /* the ends of the last round and of the one before it */
     struct evd_project_batch {
         evd_uuid ids[EVD_PROJECT_BATCH];
         size_t count, next;

@@ -176,6 +176,14 @@ static void write_ledger(struct evd_call *call) {
         EVD_INSERT_RECORD(call, command_ledger, ledger);
 }
 
+static size_t activity_bucket(evd_uuid project) {
+    return ((size_t)project.bytes[14] << 8U | project.bytes[15]) % EVD_ACTIVITY_BUCKETS;
+}
+
+int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid project) {
+    return runtime->last_commit_ms[activity_bucket(project)];
+}
+
 static bool is_late(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock) >= call->deadline_ms;
 }
@@ -188,6 +196,8 @@ static enum evd_store_status commit(struct evd_call *call) {
          again++)
         result = evd_txn_commit_again(txn, call->deadline_ms);
     if (result.status == EVD_STORE_OK) EVD_CALL_CRASH_POINT(call, COMMIT_KNOWN);
+    call->runtime->last_commit_ms[activity_bucket(call->ids.project)] =
+        evd_clock_monotonic_ms(call->runtime->options.clock);
     return result.status;
 }
 

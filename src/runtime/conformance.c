@@ -140,9 +140,9 @@ static void check_scope(const struct evd_call *call, const struct evd_write *wri
         violated(call, "the fleet's records are written by its own commands, which write no others",
                  type_of(write)->name);
     bool refused = call->outcome.code != EVD_OK;
-    if (refused && in != EVD_IN_DRAFT_COPY)
+    if (refused && in != EVD_IN_DRAFT_COPY && in != EVD_IN_RECONCILIATION_DRAFT)
         violated(call, "a refusal writes something but a copy of a draft", type_of(write)->name);
-    if (scope == EVD_WRITES_DRAFTS && !is_of_a_draft(in))
+    if (scope == EVD_WRITES_DRAFTS && !is_of_a_draft(in) && in != EVD_IN_INBOX_ITEM && in != EVD_IN_INTENT)
         violated(call, "a command on a draft writes something else", type_of(write)->name);
     if (scope == EVD_WRITES_EXPOSURES && in != EVD_IN_EXPOSURE && in != EVD_IN_COMMAND_LEDGER)
         violated(call, "a command on exposures writes something else", type_of(write)->name);

@@ -14,12 +14,15 @@
 
 #include <pthread.h>
 
+enum { EVD_ACTIVITY_BUCKETS = 4096 };
+
 struct evd_runtime {
     struct evd_runtime_options options;
     struct evd_lanes *lanes;
     struct evd_locks *locks;
     struct evd_inflight *in_flight;
     struct evd_definition_cache *definitions;
+    _Atomic int64_t last_commit_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
 
     pthread_mutex_t mutex; /* of all below */
     pthread_cond_t work, timer;

@@ -451,7 +451,10 @@ static void pin_leases(struct typist *typist) {
     reply_done(&taken);
     pin_view(&evd_command_get_draft_lease, ids, house.admin,
              "get membership 1\nget formSession 1\nget sessionDraft 1\n");
-    pin_view(&evd_command_release_draft, ids, house.admin, noted);
+    pin_view(
+        &evd_command_release_draft, ids, house.admin,
+        "get membership 1\nget commandLedger 1\nget formSession 1\nget sessionDraft 1\nget form 1\nget study 1\n"
+        "insert commandLedger 1\ninsert draftEvent 1\ninsert inboxItem 1\ninsert intent 1\nreplace sessionDraft 1\n");
     calls_watch(&house);
     struct reply discarded = typist_ask(typist, &evd_command_discard_draft, 602);
     ck_assert_int_eq(discarded.code, EVD_OK);

@@ -133,7 +133,9 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                 "insert study 2\n"
                                                                 "insert studyIdentity 2\n"
                                                                 "insert citation 2\n"
+                                                                "insert inboxItem 1\n"
                                                                 "insert pendingProgress 1\n"
+                                                                "insert intent 1\n"
                                                                 "replace operation 1\n"
                                                                 "replace importBatch 1\n"
                                                                 "delete openOperation 1\n");
@@ -169,6 +171,8 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                               "scan formSession 0\n"
                                                               "scan formSession 0\n"
                                                               "insert commandLedger 1\n"
+                                                              "insert inboxItem 1\n"
+                                                              "insert intent 1\n"
                                                               "replace operation 1\n"
                                                               "delete openOperation 1\n");
     imports.begun = 0;
@@ -180,6 +184,8 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                  "get importBatch 1\n"
                                                                  "get openOperation 1\n"
                                                                  "insert commandLedger 1\n"
+                                                                 "insert inboxItem 1\n"
+                                                                 "insert intent 1\n"
                                                                  "replace operation 1\n"
                                                                  "replace importBatch 1\n"
                                                                  "delete openOperation 1\n");

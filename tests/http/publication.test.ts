@@ -46,6 +46,7 @@ test('a preview holds until work changes state; the policy covers late Saves, an
   saved = await posted(ada, `${second}/save`, review.body({ participants: 3 }, { baseVersion: saved.versionId }));
   assert.equal((await posted(admin, `${form}/publications`, publication(preview))).formVersion, 2);
   assert.deepEqual((await settled(review)).result, { changed: 2, deferred: 0, impact: preview.impact });
+  assert.equal((await admin.get(`${review.path}/definition-events`)).json.items[0].previewDigest, preview.previewDigest);
   const standings = async () => [(await summary(review, 0)).members[0].standing, (await summary(review, 1)).members[0].standing];
   assert.deepEqual(await standings(), ['needsUpdating', 'needsUpdating']);
   assert.equal((await ada.get(review.session())).json.formVersion, 1);

@@ -12,6 +12,8 @@ struct evd_job {
     const struct evd_command *command;
     int64_t period_ms; /* between rounds; 0: one round at start-up */
     bool per_project;  /* once for each project; otherwise once, with the nil project */
+    unsigned
+        idle_rounds; /* above 0: a project without recent commits by this daemon is visited once in so many rounds */
 };
 
 /* The members that every job's command has. It may write any record of its project. */

@@ -80,6 +80,9 @@ void evd_runtime_see(struct evd_runtime *runtime, int64_t epoch);
 /** Every attempt of this process that did not know of this epoch has ended. */
 int64_t evd_runtime_settled(struct evd_runtime *runtime);
 
+/** Monotonic time of this runtime's last commit in the project, or later: projects share hash buckets. 0: never. */
+int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid project);
+
 /** Answer a call that waited. is_over: all it waited for has ended; else it is told that it must ask again. */
 void evd_runtime_answer(struct evd_call *call, bool is_over);
 

@@ -7,6 +7,7 @@
 #include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/study.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 
 /* What they all read. */
@@ -132,6 +133,8 @@ static void release_derive(struct evd_call *call) {
     const struct lease *state = call->state;
     struct evd_session_draft *draft = EVD_CHANGE(call, session_draft, state->draft);
     evd_draft_note(call, EVD_DRAFT_RELEASED, state->session, state->draft, draft->content);
+    evd_notify(call, (struct evd_notice){EVD_NOTICE_DRAFT_RELEASED, state->session->form, state->session->study},
+               state->session->author);
     draft->holder = evd_uuid_nil();
     draft->lease_generation++;
     draft->lease_expires_at = 0;

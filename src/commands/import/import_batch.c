@@ -3,6 +3,7 @@
  */
 #include "commands/import/import.h"
 #include "evidenced/base/canary.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 
 void evd_batch_read(struct evd_call *call, struct evd_batch_reads *reads, evd_uuid batch_of) {
@@ -45,6 +46,9 @@ void evd_step_write(struct evd_call *call, const struct evd_batch_reads *reads, 
     struct evd_step *step = evd_step_of(call);
     bool is_settled = changed->status.value != EVD_OPERATION_RUNNING;
     EVD_REPLACE_RECORD(call, operation, changed);
+    if (is_settled)
+        evd_notify(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_FINISHED, .subject = changed->base.id},
+                   changed->requested_by);
     if (EVD_CANARY(OPERATION_LEFT_OPEN)) is_settled = false;
     if (is_settled && reads->open != NULL) EVD_DELETE_RECORD(call, open_operation, reads->open);
     step->after = evd_operation_stand_of(changed);

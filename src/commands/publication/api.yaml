@@ -147,6 +147,7 @@ types:
   definition_event_view:
     description: "One entry of the audit trail."
     members:
+      previewDigest: "The preview whose counts the publisher confirmed."
       kind: "What happened."
       scopeId: "The form, profile or stage."
       actorId: "Who did it. Left out for the daemon."

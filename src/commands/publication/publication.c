@@ -10,6 +10,7 @@ struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid pre
     const struct evd_head *head = publication->head = evd_head_of_path(call);
     if (head == NULL) return publication;
     publication->seq = 1 + (head->form != NULL ? head->form->published_seq : head->profile->published_seq);
+    publication->preview_digest = preview_digest;
     publication->preview_is_stale =
         !evd_uuid_is_nil(preview_digest) && evd_preview_is_stale(call, head, preview_digest);
     if (publication->seq == 1) return publication;
@@ -53,6 +54,7 @@ evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publicat
         call, &evd_plan_publication, (struct evd_operation_start){.state = &change, .scope = change.head});
     struct evd_definition_event event = {.operation = operation->base.id,
                                          .seq = change.seq,
+                                         .preview_digest = publication->preview_digest,
                                          .mappings = {change.mappings.items, change.mappings.count},
                                          .policy = evd_policy_set(call, head, change.seq, policy)};
     *head->fence = evd_fence_new(call, operation);

@@ -16,6 +16,7 @@ struct evd_publication {
     int64_t seq;           /* of the next version */
     const struct evd_operation_scope *running;
     const struct evd_workflow *workflow;
+    evd_uuid preview_digest;
     bool preview_is_stale;
 };
 

@@ -9,6 +9,7 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
     (void)at;
     *(struct evd_definition_event_view *)ret_item =
         (struct evd_definition_event_view){.kind = event->kind,
+                                           .preview_digest = event->preview_digest,
                                            .scope = event->scope,
                                            .actor = event->actor,
                                            .at = event->at,

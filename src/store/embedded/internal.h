@@ -215,11 +215,17 @@ struct evd_embedded {
     struct evd_gate gate;
     struct evd_space space;
     pthread_t recovery;
-    atomic_ullong commits, conflicts, unknown, recoveries;
+    atomic_ullong commits, conflicts, unknown, recoveries, skipped_tombstones;
     char complaint[EVD_STORE_COMPLAINT_BYTES]; /* why it cannot be opened again; of the gate's mutex */
 };
 
 void *evd_recovery_run(void *embedded);
+
+/** The number of tombstones that this thread's iterators have stepped over so far. */
+uint64_t evd_tombstones_skipped(void);
+
+/** Adds those of one scan, and may start a flush. Call inside the gate. */
+void evd_tombstones_account(struct evd_embedded *store, uint64_t skipped);
 
 /** Builds and drops indexes until they match the catalogue. On false, ret_error says why and the next call resumes. */
 bool evd_indexes_backfill(struct evd_embedded *store, const struct evd_embedded_options *options,
