@@ -1,5 +1,6 @@
 // api/openapi.yaml as the judge of what is really sent and answered.
-import { appendFileSync, readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import assert from 'node:assert/strict';
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
@@ -22,7 +23,19 @@ type Document = {
   components: { schemas: Record<string, Schema>; responses: Record<string, Response>; parameters: Record<string, Parameter> };
 };
 
-const document = parse(readFileSync(process.env['EVIDENCED_OPENAPI'] ?? 'api/openapi.yaml', 'utf8')) as Document;
+/** Parsing the YAML takes seconds in every test process, so the result is cached beside the compiled tests. */
+function load(path: string): Document {
+  const text = readFileSync(path, 'utf8');
+  const cache = new URL(`${createHash('sha256').update(text).digest('hex')}.json`, import.meta.url);
+  if (!existsSync(cache)) {
+    const partial = new URL(`${cache.href}.${process.pid}`);
+    writeFileSync(partial, JSON.stringify(parse(text)));
+    renameSync(partial, cache);
+  }
+  return JSON.parse(readFileSync(cache, 'utf8')) as Document;
+}
+
+const document = load(process.env['EVIDENCED_OPENAPI'] ?? 'api/openapi.yaml');
 
 export const operations = Object.entries(document.paths).flatMap(([path, methods]) =>
   Object.entries(methods).map(([method, operation]) => ({ path, method, operation })));
