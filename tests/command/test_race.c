@@ -196,7 +196,7 @@ START_TEST(of_many_tabs_that_fix_at_once_one_wins_and_the_others_are_stale) {
     house_open(&house, WORKERS);
     house_furnish(&house, 3, 2);
     struct extraction f = extraction_of_house(&house),
-                      g = extraction_add(&house, 1, "[{'id':'q1','label':'Q','kind':'text'}]");
+                      g = extraction_add(&house, 1, "[{'id':'q1','label':'Q','shared':true,'kind':'text'}]");
     struct reply in_f = extraction_save(&house, f, 1, 1, NULL, "q1", "old", NULL);
     struct reply in_g = extraction_save(&house, g, 1, 2, NULL, "q1", "old", NULL);
     struct reply changed = extraction_save(&house, f, 1, 3, text_of(&in_f, "versionId"), "q1", "new",
@@ -260,7 +260,7 @@ START_TEST(a_fix_that_races_the_change_it_fixes_never_pins_a_value_nobody_saw) {
     house_open(&house, WORKERS);
     house_furnish(&house, 3, 2);
     struct extraction f = extraction_of_house(&house),
-                      g = extraction_add(&house, 1, "[{'id':'q1','label':'Q','kind':'text'}]");
+                      g = extraction_add(&house, 1, "[{'id':'q1','label':'Q','shared':true,'kind':'text'}]");
     struct reply one = extraction_save(&house, f, 1, 1, NULL, "q1", "one", NULL);
     struct reply in_g = extraction_save(&house, g, 1, 2, NULL, "q1", "one", NULL);
     struct reply two = extraction_save(&house, f, 1, 3, text_of(&one, "versionId"), "q1", "two",

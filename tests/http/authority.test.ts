@@ -108,6 +108,8 @@ const mayCall = new Map(rights.flatMap(([roles, names]) => names.map(name => [na
 
 for (const role of ['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'] as const)
   test(`${role}: every operation is allowed or Refused for permission, as the table says`, async () => {
+    const review = await Review.ready(daemon, 5); // its own: the administrator's calls complete the stage
+    const { ids } = await review.worked(await review.member('reviewer'));
     const person = await review.member(role);
     for (const { method, path, operation } of commands) {
       const { operationId } = operation;

@@ -102,7 +102,8 @@ test('an autosave takes no place, and its draft is kept when there is none left 
   for (const person of [await review.member('reviewer'), await review.member('reviewer')]) assert.equal((await person.post(`${at}/save`, review.body({}))).status, 200);
   for (const verb of ['save', 'complete']) await ada.refused('AtCapacity', 'POST', `${at}/${verb}`, { body: review.body({ randomised: false, participants: 7 }, { draft: tab.named }) });
   await tab.patch({ participants: 8 });
-  assert.deepEqual([await tab.typed(), await tab.copies()], [{ participants: 8 }, []]);
+  assert.deepEqual(await tab.typed(), { participants: 8 });
+  assert.deepEqual((await tab.copies()).map(copy => copy.reason), ['notAdmitted'], 'the refused answers are stored once');
 });
 
 test('Complete, Withdraw and Upgrade are told who holds the draft, as Save is', async () => {

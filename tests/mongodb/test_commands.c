@@ -227,9 +227,11 @@ static void count_save(unsigned who, unsigned answers, struct asked_for *ret_ask
 
 static const char first_save[] = "find membership\nfind commandLedger\nfind form\nfind stage\nfind study\n"
                                  "find formSession\nfind annotationHead\nfind sessionDraft\nfind stage\n"
-                                 "find formSession\nupdate study\ninsert commandLedger\ninsert formSession\n"
+                                 "find formSession\nfind stage\nfind settingsVersion\nfind stagePool\n"
+                                 "find taskEntry\nupdate study\ninsert commandLedger\ninsert formSession\n"
                                  "insert formSessionVersion\ninsert pinMap\ninsert annotationHead\n"
-                                 "insert annotationRevision\ninsert sessionDraft\ncommitTransaction \n";
+                                 "insert annotationRevision\ninsert sessionDraft\ninsert pendingProgress\n"
+                                 "commitTransaction \n";
 
 START_TEST(a_Save_asks_the_same_of_the_server_for_200_answers_as_for_10) {
     static struct asked_for warm, few, many;
