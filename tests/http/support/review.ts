@@ -90,7 +90,7 @@ export class Review {
   }
 
   /** The person's work on the first study: a saved version, a draft on it and a copy beside; and an import. For `filled`. */
-  async worked(person: Caller): Promise<{ tab: Tab; ids: Ids }> {
+  async worked(person: Caller, { screening = true } = {}): Promise<{ tab: Tab; ids: Ids }> {
     const saved = await person.post(`${this.session()}/save`, this.body({ participants: 1 }));
     const tab = new Tab(this, person), other = tab.beside();
     [tab.base, tab.etag] = [saved.json.versionId, saved.json.draftEtag];
@@ -98,9 +98,11 @@ export class Review {
     const { sessionId } = await tab.put({ participants: 2 });
     const held = await other.refused('DraftLeaseHeld', { participants: 3 });
     const imported = await this.admin.finish(`${this.path}/imports`, { text: 'title\nImported\n', headers: { 'Content-Type': 'text/csv' } });
+    const ids = { session: sessionId, version: tab.base!, copy: held['copyId'] as string, operation: imported.json.id };
+    if (!screening) return { tab, ids };
     const { profile } = await Screening.add(this, { agreement: { mode: 'dual' } });
     const { publishedVersionId } = await body(this.admin.get(`${this.path}/profiles/${profile}`));
-    return { tab, ids: { profile, profileVersion: publishedVersionId, session: sessionId, version: tab.base!, copy: held['copyId'] as string, operation: imported.json.id } };
+    return { tab, ids: { profile, profileVersion: publishedVersionId, ...ids } };
   }
 
   /** The path with ids in it: these, else the review's own. */

@@ -21,7 +21,7 @@ test('reads, exports, receipts and unfinished work survive the upgrade', async c
   const daemon = await startReleased(context);
   const review = await Review.ready(daemon, 200);
   const ada = await review.member('reviewer'), ben = await review.member('reviewer');
-  const { tab, ids } = await review.worked(ada);
+  const { tab, ids } = await review.worked(ada, { screening: false });
   const key = newKey();
   const complete = () => ben.post(`${review.session()}/complete`, review.body({ randomised: false, remarks: 'Åse, "µg"' }), key);
   const receipt = await complete();
