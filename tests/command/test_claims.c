@@ -235,6 +235,30 @@ START_TEST(a_large_sample_is_opened_by_an_operation) {
 }
 END_TEST
 
+START_TEST(a_cancelled_batch_keeps_what_it_opened_and_opens_no_more) {
+    begin();
+    free(review_studies(&house, 208));
+    run_operations();
+    succeed(&evd_command_open_batch, 0, json_of("{'planVersion':0,'count':1001}"));
+    struct evd_ids ids = {.project = house.project, .operation = imports_id(&last, "operationId")};
+    evd_driver_poke(imports.driver, house.project, ids.operation);
+    do {
+        ck_assert(evd_driver_step(imports.driver));
+        succeed(&evd_command_list_pool_events, 0, NULL);
+    } while (first_of(last.body, "items") == NULL);
+    reply_done(&last);
+    last = ask_ok(&house, &evd_command_cancel_operation, ids, house.admin, command_id(key++), NULL);
+    run_operations();
+    reply_done(&last);
+    last = imports_look(&imports, ids.operation);
+    ck_assert_str_eq(text_of(&last, "refusal"), "Cancelled");
+    succeed(&evd_command_open_batch, 0, json_of("{'planVersion':1,'count':1000}"));
+    ck_assert_uint_eq(json_array_size(json_object_get(last.body, "studies")), 10); /* one step opened 200 of 210 */
+    imports_expect_sound(&imports);
+    end();
+}
+END_TEST
+
 START_TEST(the_copy_of_a_refused_first_save_can_be_adopted_or_discarded) {
     begin();
     ck_assert_int_eq(claim(1), EVD_OK);
@@ -370,6 +394,7 @@ EVD_TEST_MAIN("commands: claims", heartbeats_write_rarely_and_an_expired_claim_i
               next_loses_the_last_slot_to_a_claim_through_another_stage,
               a_fill_does_not_reopen_a_study_completed_meanwhile, a_filled_pool_follows_new_studies_undo_and_expiry,
               a_long_search_continues_in_the_next_request, a_large_sample_is_opened_by_an_operation,
+              a_cancelled_batch_keeps_what_it_opened_and_opens_no_more,
               the_copy_of_a_refused_first_save_can_be_adopted_or_discarded,
               a_vote_is_marked_once_its_author_could_read_the_others,
               next_passes_over_a_claimed_study_that_a_correction_excluded,

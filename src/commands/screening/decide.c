@@ -220,12 +220,12 @@ static void combined_read(struct evd_call *call) {
     read_vote(call, state, request->decide);
 }
 
-/* When only the form has no slot left, the decision still stands. */
+/* When only the form has no slot left, the decision still stands. A change request is applied whole or not at all. */
 static struct evd_outcome combined_refuse(struct evd_call *call) {
     const struct evd_complete_and_decide_request *request = call->request;
     struct evd_outcome outcome = evd_save_refuse(call);
-    if (outcome.code != EVD_OK && outcome.code != EVD_ENOUGH_REVIEWERS && outcome.code != EVD_AT_CAPACITY)
-        return outcome;
+    bool is_full = outcome.code == EVD_ENOUGH_REVIEWERS || outcome.code == EVD_AT_CAPACITY;
+    if (outcome.code != EVD_OK && (!is_full || call->approved)) return outcome;
     return refuse_vote(call, evd_save_extra(call), request->decide);
 }
 

@@ -11,6 +11,20 @@
 #include "evidenced/records/keys.h"
 #include "read/support.h"
 
+/* The definitions of a study's summary entries, in the same order. */
+struct definitions {
+    const struct evd_form **forms;
+    const struct evd_profile **profiles;
+};
+
+static struct definitions definitions_want(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_form **forms = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form *, summary->forms.count);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        EVD_WANT(call, FORM, summary->forms.items[i].form, &forms[i]);
+    return (struct definitions){forms, evd_screening_profiles_want(call, study)};
+}
+
 static struct evd_member_entry_view entry_of(const struct evd_summary_member *member) {
     return (struct evd_member_entry_view){.reviewer = member->reviewer,
                                           .state = member->state,
@@ -32,20 +46,22 @@ static void show_members(struct evd_call *call, const struct evd_form_summary *e
     view->members.count = entry->members.count;
 }
 
-static struct evd_form_entry_view form_view_of(struct evd_call *call, const struct evd_form_summary *entry) {
+static struct evd_form_entry_view form_view_of(struct evd_call *call, const struct evd_form_summary *entry,
+                                               const struct evd_form *form) {
     struct evd_form_entry_view view = {.form = entry->form,
                                        .evaluated_under = entry->evaluated_under,
                                        .places = entry->places,
                                        .saved_incomplete = entry->saved_incomplete,
                                        .completed = entry->completed,
                                        .qualifying = entry->qualifying,
+                                       .updating = form != NULL && !evd_summary_is_current(entry, form),
                                        .ready = entry->ready};
     show_members(call, entry, &view);
     return view;
 }
 
 static struct evd_study_view view_of(struct evd_call *call, const struct evd_study *study,
-                                     const struct evd_profile *const *profiles) {
+                                     struct definitions definitions) {
     struct evd_study_view view = {.id = study->base.id,
                                   .version = study->base.version,
                                   .stamp = study->base.stamp,
@@ -74,18 +90,18 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
     }
     if (study->summary == NULL) return view;
     view.presence = evd_presence_of(call, study);
-    view.screening.items = evd_screening_entries_of(call, study, profiles);
+    view.screening.items = evd_screening_entries_of(call, study, definitions.profiles);
     view.screening.count = study->summary->profiles.count;
     view.forms.count = study->summary->forms.count;
     view.forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, view.forms.count);
     for (size_t i = 0; i < view.forms.count; i++)
-        view.forms.items[i] = form_view_of(call, &study->summary->forms.items[i]);
+        view.forms.items[i] = form_view_of(call, &study->summary->forms.items[i], definitions.forms[i]);
     return view;
 }
 
 struct get_study {
     const struct evd_study *study;
-    const struct evd_profile **profiles;
+    struct definitions definitions;
 };
 
 static void get_read(struct evd_call *call) {
@@ -93,12 +109,12 @@ static void get_read(struct evd_call *call) {
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     evd_reader_fetch(call);
     if (!evd_study_is_there(state->study)) state->study = NULL;
-    if (state->study != NULL) state->profiles = evd_screening_profiles_want(call, state->study);
+    if (state->study != NULL) state->definitions = definitions_want(call, state->study);
 }
 
 static void get_derive(struct evd_call *call) {
     const struct get_study *state = call->state;
-    struct evd_study_view view = view_of(call, state->study, state->profiles);
+    struct evd_study_view view = view_of(call, state->study, state->definitions);
     evd_call_receipt(call, &evd_type_study_view, &view);
 }
 
@@ -118,7 +134,7 @@ struct list_studies {
     struct evd_page_scan page;
     const struct evd_stage_rules *rules;
     const struct evd_session_draft **drafts; /* the caller's on the stage's form, by study */
-    const struct evd_profile ***profiles;    /* by study */
+    struct definitions *definitions;         /* by study */
 };
 
 static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies, .answer = &evd_type_study_page};
@@ -142,9 +158,9 @@ static void list_read(struct evd_call *call) {
     bool filtered = call->page.state.bytes != NULL;
     evd_reader_fetch(call);
     evd_list_read(call, &by_random_key, NULL, filtered ? EVD_LIMIT_PAGE : 0, &state->page);
-    state->profiles = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile **, state->page.count);
+    state->definitions = EVD_NEW_ARRAY(evd_call_arena(call), struct definitions, state->page.count);
     for (size_t i = 0; i < state->page.count; i++)
-        state->profiles[i] = evd_screening_profiles_want(call, (const struct evd_study *)state->page.records[i]);
+        state->definitions[i] = definitions_want(call, (const struct evd_study *)state->page.records[i]);
     if (filtered) state->rules = evd_workflow_stage(evd_workflow_read(call), call->page.stage);
     if (state->rules == NULL) return;
     state->drafts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, state->page.count);
@@ -194,7 +210,7 @@ static void list_derive(struct evd_call *call) {
     while (examined < page->count && shown < call->page.limit) {
         const struct evd_study *study = study_at(page, examined++);
         if (wanted == 0 || pool_state_of(call, examined - 1) == (enum evd_pool_state)wanted)
-            items[shown++] = view_of(call, study, state->profiles[examined - 1]);
+            items[shown++] = view_of(call, study, state->definitions[examined - 1]);
     }
     page->more |= examined < page->count;
     page->count = examined;
