@@ -170,7 +170,25 @@ START_TEST(expiry_release_and_cancel_each_end_a_completion_and_reopen_the_stage)
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: fences", a_Save_in_flight_holds_the_fence_up_and_is_swept,
-              completion_sees_a_Save_that_was_in_flight,
+START_TEST(the_admission_pause_outlasts_a_removed_fence) {
+    for (int expires = 0; expires < 2; expires++) {
+        char scope[EVD_UUID_TEXT_BYTES + 1];
+        begin();
+        evd_uuid_format(house.form, scope);
+        publish();
+        if (expires)
+            expire_fences_after(300000);
+        else
+            ADMIN(release_fence, "{'scopeId':'%s','reason':'Stuck'}", scope);
+        ck_assert_int_eq(complete(1), EVD_PUBLICATION_IN_PROGRESS);
+        imports_run(&driver);
+        ck_assert_int_eq(complete(1), EVD_OK);
+        end();
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: fences", the_admission_pause_outlasts_a_removed_fence,
+              a_Save_in_flight_holds_the_fence_up_and_is_swept, completion_sees_a_Save_that_was_in_flight,
               a_sweep_waits_for_a_locked_study_pauses_admission_and_follows_a_policy_revision,
               expiry_release_and_cancel_each_end_a_completion_and_reopen_the_stage)

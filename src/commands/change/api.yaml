@@ -53,6 +53,8 @@ types:
       withdraw: "The body of Withdraw."
       decide: "The body of Decide."
       adjudicate: "The body of Adjudicate."
+      duplicateUnit: "The body of DuplicateUnit."
+      completeAndDecide: "The body of CompleteAndDecide."
       settings: "The body of PublishStageSettings."
   request_change_request:
     description: "A change and its reason."

@@ -31,6 +31,9 @@ static void choose_command(struct change *change, const struct evd_requested_cha
                  SESSION_CHANGE(fix),
                  SESSION_CHANGE(upgrade),
                  SESSION_CHANGE(withdraw),
+                 SESSION_CHANGE(duplicate_unit),
+                 {&evd_command_complete_and_decide, body->complete_and_decide,
+                  body->complete_and_decide == NULL ? NULL : &body->complete_and_decide->complete->stage},
                  {&evd_command_decide, body->decide, NULL},
                  {&evd_command_adjudicate, body->adjudicate, NULL},
                  {&evd_command_publish_stage_settings, body->settings, NULL}};

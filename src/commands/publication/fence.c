@@ -29,7 +29,6 @@ void evd_fence_release(struct evd_call *call, struct evd_head *head) {
 static void release_audited(struct evd_call *call, struct evd_head *head, enum evd_definition_event_kind kind,
                             struct evd_text reason) {
     struct evd_definition_event event = {.operation = (*head->fence)->operation, .reason = reason};
-    if (head->form != NULL) head->form->paused_until = 0;
     evd_fence_release(call, head);
     evd_definition_event_write(call, head->record, kind, event);
 }

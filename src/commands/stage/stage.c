@@ -29,6 +29,10 @@ static bool binds_anew(const struct settings_change *change) {
     return change->form != NULL && !evd_uuids_contain(change->form->bound_stages, change->settings.stage);
 }
 
+static bool is_completing(const struct evd_call *call, const struct settings_change *change, evd_uuid scope) {
+    return change->workflow != NULL && evd_bound_stages_refuse(call, change->workflow, scope).code == EVD_FENCED;
+}
+
 static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {
     const struct evd_settings_version *settings = &change->settings;
     if (!evd_uuid_is_nil(settings->form) && change->form == NULL)
@@ -39,10 +43,10 @@ static struct evd_outcome refuse_bindings(struct evd_call *call, const struct se
         return evd_invalid(call, "/requiresInclude", EVD_ERROR_UNKNOWN_PROFILE);
     if (change->required != NULL && change->required == change->profile)
         return evd_invalid(call, "/requiresInclude", EVD_ERROR_REQUIRES_ITSELF);
+    if (is_completing(call, change, settings->form) || is_completing(call, change, settings->profile))
+        return evd_outcome_of(EVD_FENCED);
     if (change->form == NULL) return evd_ok();
     if (change->form->fence != NULL) return evd_outcome_of(EVD_FENCED);
-    if (change->workflow != NULL && evd_bound_stages_refuse(call, change->workflow, settings->form).code == EVD_FENCED)
-        return evd_outcome_of(EVD_FENCED);
     if (binds_anew(change) && change->form->bound_stages.count >= EVD_LIMIT_BOUND_STAGES)
         return (struct evd_outcome){
             .code = EVD_SIZE_LIMIT_EXCEEDED,
@@ -99,7 +103,7 @@ static void create_read(struct evd_call *call) {
         .session_timeout_minutes = given_or(request->session_timeout_minutes, DEFAULT_TIMEOUT_MINUTES),
         .suspended_grace_minutes = given_or(request->suspended_grace_minutes, DEFAULT_GRACE_MINUTES)};
     want_bindings(call, change);
-    if (has_published_form(change)) change->workflow = evd_workflow_read(call);
+    if (has_published_form(change) || change->profile != NULL) change->workflow = evd_workflow_read(call);
 }
 
 static struct evd_outcome create_refuse(struct evd_call *call) {

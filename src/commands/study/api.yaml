@@ -62,6 +62,7 @@ types:
     description: The rows' results.
   form_entry_view:
     description: A study's progress on one form.
+    members: {updating: "The form has changed, and these counts and standings have not been re-evaluated yet."}
   member_entry_view:
     description: One reviewer's work on one study's form.
     members: {versionSeq: "Which version of the session, counted from 1."}
