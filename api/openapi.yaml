@@ -8244,7 +8244,7 @@ paths:
       summary: Adopt a copy into the draft
       description: |-
         Merges the copy into the draft, with this tab as holder. If that replaces different values, the previous draft becomes
-        a new copy (`copyId`).
+        a new copy (`copyId`). If there is no draft yet, send `etag` 0: the copy becomes the draft.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -8362,7 +8362,7 @@ paths:
         - Drafts
       summary: Discard a copy
       description: |-
-        Discards the copy and records that in the study's history.
+        Discards the copy and records that in the study's history. `etag` is 0 if there is no draft.
 
         Needs the role `reviewer`.
       parameters:
@@ -19150,8 +19150,30 @@ components:
           format: int64
           minimum: 0
           description: The etag of the caller's draft; 0 before the first.
+        refusedAutosave:
+          $ref: "#/components/schemas/Resolution"
+          description: The resolution of the caller's last refused autosave. It may be older than `saved`.
+        refusedSave:
+          $ref: "#/components/schemas/Resolution"
+          description: The resolution of the caller's last refused Save or Complete. It may be older than `saved`.
     CompleteAndDecideRequest:
       type: object
+      description: A Complete and a vote in one stage.
+      required:
+        - complete
+        - decide
+      properties:
+        complete:
+          $ref: "#/components/schemas/SaveRequest"
+          description: As for Complete.
+        decide:
+          $ref: "#/components/schemas/DecideRequest"
+          description: As for Decide.
+      additionalProperties: false
+    CompleteAndDecideRequestOrNull:
+      type:
+        - object
+        - "null"
       description: A Complete and a vote in one stage.
       required:
         - complete
@@ -19559,6 +19581,9 @@ components:
           type: string
           format: date-time
           description: When it was done.
+        unblinded:
+          type: boolean
+          description: "The vote is not independent: its author could have read other votes first."
     DecisionViewOrNull:
       type:
         - object
@@ -19620,6 +19645,9 @@ components:
           type: string
           format: date-time
           description: When it was done.
+        unblinded:
+          type: boolean
+          description: "The vote is not independent: its author could have read other votes first."
     DefinitionEventKind:
       type: string
       description: "What happened. `forceCompleted`: the stage was completed despite blockers."
@@ -19698,6 +19726,10 @@ components:
           items:
             $ref: "#/components/schemas/OptionMapping"
           description: Replacements for options that this version removes.
+        previewDigest:
+          type: string
+          format: uuid
+          description: The preview whose counts the publisher confirmed.
     DefinitionVector:
       type: object
       description: Versions of the definitions something was evaluated under.
@@ -20086,7 +20118,7 @@ components:
         etag:
           type: integer
           format: int64
-          minimum: 1
+          minimum: 0
           description: The draft's etag.
         baseVersion:
           type:
@@ -20238,6 +20270,53 @@ components:
           retryable: true
     DuplicateUnitRequest:
       type: object
+      description: A saved unit instance to copy.
+      required:
+        - stage
+        - baseVersion
+        - draft
+        - source
+        - instanceId
+        - name
+      properties:
+        stage:
+          type: string
+          format: uuid
+          description: The stage the reviewer is working in.
+        baseVersion:
+          type: string
+          format: uuid
+          description: The `versionId` the changes were made from.
+        draft:
+          $ref: "#/components/schemas/DraftBaseOrNull"
+          description: The draft this was typed in. Null when nothing was autosaved.
+        source:
+          $ref: "#/components/schemas/AnswerPlaceInput"
+          description: The question and path of the instance.
+        instanceId:
+          type: string
+          format: uuid
+          description: A new random id for the copy.
+        name:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The copy's name.
+        exposures:
+          type:
+            - array
+            - "null"
+          maxItems: 2000
+          items:
+            type: string
+            format: uuid
+          description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
+            An empty list declares that none were shown.
+      additionalProperties: false
+    DuplicateUnitRequestOrNull:
+      type:
+        - object
+        - "null"
       description: A saved unit instance to copy.
       required:
         - stage
@@ -21480,6 +21559,9 @@ components:
           items:
             $ref: "#/components/schemas/MemberEntryView"
           description: All reviewers' entries. Omitted unless the caller may see others' work.
+        updating:
+          type: boolean
+          description: The form has changed, and these counts and standings have not been re-evaluated yet.
     FormPage:
       type: object
       description: One page of forms.
@@ -21816,7 +21898,7 @@ components:
         etag:
           type: integer
           format: int64
-          minimum: 1
+          minimum: 0
           description: The etag of the content the user saw.
       additionalProperties: false
     HistoryPage:
@@ -22979,6 +23061,7 @@ components:
         - operationStalled
         - workloadChanged
         - claimReleased
+        - draftReleased
     NoticeView:
       type: object
       description: Something that concerns the caller.
@@ -23059,6 +23142,10 @@ components:
         more:
           type: boolean
           description: "The sample stopped at the scan limit: request the remainder."
+        operationId:
+          type: string
+          format: uuid
+          description: The `batchOpening` operation of a sample above 1,000. `studies` is then empty; the pool ledger lists them.
     OpenBatchRequest:
       type: object
       description: "The studies to open: a count or a list."
@@ -23076,8 +23163,8 @@ components:
             - "null"
           format: int64
           minimum: 1
-          maximum: 1000
-          description: Open a random sample of this size.
+          maximum: 2147483647
+          description: Open a random sample of this size. More than 1,000 are opened by an operation.
         studies:
           type:
             - array
@@ -23149,6 +23236,7 @@ components:
         - stageCompletion
         - bulkUpdate
         - goldApproval
+        - batchOpening
     OperationPage:
       type: object
       description: One page of operations.
@@ -25356,6 +25444,12 @@ components:
         settings:
           $ref: "#/components/schemas/StageSettingsRequestOrNull"
           description: The body of PublishStageSettings.
+        duplicateUnit:
+          $ref: "#/components/schemas/DuplicateUnitRequestOrNull"
+          description: The body of DuplicateUnit.
+        completeAndDecide:
+          $ref: "#/components/schemas/CompleteAndDecideRequestOrNull"
+          description: The body of CompleteAndDecide.
       additionalProperties: false
     RequestedReviewPage:
       type: object
@@ -25735,10 +25829,11 @@ components:
       additionalProperties: false
     ScreeningEntryView:
       type: object
-      description: The screening of a study under one profile, as last stored.
+      description: The screening of a study under one profile.
       required:
         - profileId
         - voteCount
+        - updating
         - own
       properties:
         profileId:
@@ -25750,6 +25845,9 @@ components:
           format: int64
           minimum: 0
           description: The votes that count.
+        updating:
+          type: boolean
+          description: The stored outcome is being re-evaluated; the one shown is already current.
         own:
           $ref: "#/components/schemas/VoteOrNull"
           description: The caller's vote.
