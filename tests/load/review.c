@@ -250,9 +250,9 @@ static void measure_progress(const struct bench_setting *setting, const char *na
 }
 
 /* Through Next, which leaves deleted index entries in long runs. */
-static void use_up(struct project *project) {
+static void use_up(struct project *project, unsigned studies) {
     struct team *team = team_new(project, CLIENTS);
-    for (; project->decided < project->size / 10 * 9; project->decided += CLIENTS) {
+    for (; project->decided < studies; project->decided += CLIENTS) {
         (void)perform(team, NEXT, 0);
         (void)perform(team, DECIDE_CLAIMED, 0);
     }
@@ -320,8 +320,9 @@ void bench_review(const struct bench_setting *setting) {
     if (scales) measure_next_scale(setting, "next-scale", projects);
     measure_throughput(setting, inside, &projects[1], true);
     if (scales) {
-        use_up(&projects[1]);
+        use_up(&projects[1], size / 10 * 9);
         measure_next_scale(setting, "next-scale-used", projects);
+        use_up(&projects[0], projects[0].decided + CLIENTS); /* so that both responses list the same reviewers */
         measure_progress(setting, "progress-scale-used", projects);
     }
     if (publishes) measure_publications(projects);

@@ -216,6 +216,7 @@ struct evd_embedded {
     struct evd_space space;
     pthread_t recovery;
     atomic_ullong commits, conflicts, unknown, recoveries, skipped_tombstones;
+    _Atomic int64_t next_flush_ms;             /* the earliest time of the next flush for tombstones */
     char complaint[EVD_STORE_COMPLAINT_BYTES]; /* why it cannot be opened again; of the gate's mutex */
 };
 

@@ -4,7 +4,9 @@
  */
 #include "internal.h"
 
-enum { HARMLESS_PER_SCAN = 256, FLUSH_AFTER = 1000000 };
+#include "evidenced/base/clock.h"
+
+enum { HARMLESS_PER_SCAN = 256, FLUSH_AFTER = 50000, FLUSH_INTERVAL_MS = 3000 };
 
 uint64_t evd_tombstones_skipped(void) {
     rocksdb_set_perf_level(rocksdb_enable_count);
@@ -16,8 +18,11 @@ uint64_t evd_tombstones_skipped(void) {
 
 void evd_tombstones_account(struct evd_embedded *store, uint64_t skipped) {
     if (skipped < HARMLESS_PER_SCAN) return;
-    uint64_t before = atomic_fetch_add(&store->skipped_tombstones, skipped);
-    if (before / FLUSH_AFTER == (before + skipped) / FLUSH_AFTER) return;
+    if (atomic_fetch_add(&store->skipped_tombstones, skipped) + skipped < FLUSH_AFTER) return;
+    int64_t now_ms = evd_clock_monotonic_ms(store->clock), due_ms = store->next_flush_ms;
+    if (now_ms < due_ms || !atomic_compare_exchange_strong(&store->next_flush_ms, &due_ms, now_ms + FLUSH_INTERVAL_MS))
+        return;
+    store->skipped_tombstones = 0;
     char *error = NULL;
     rocksdb_flushoptions_t *options = rocksdb_flushoptions_create();
     rocksdb_flushoptions_set_wait(options, 0);
