@@ -66,11 +66,12 @@ void sim_furnish(struct sim *sim) {
     sim->admin_id = sim_person(ADMINISTRATOR);
     sim->project =
         id_in(sim_ask(sim, &evd_command_create_project, none, sim->admin_id, json_pack("{s:s}", "name", "P")), "id");
-    for (unsigned i = 0; i < SIM_FORMS; i++)
+    if (sim->workflow) sim_workflow_set_up(sim);
+    for (unsigned i = 0; !sim->workflow && i < SIM_FORMS; i++)
         add_form(sim, i);
     for (unsigned i = 0; i < SIM_REVIEWERS; i++)
         add_member(sim, sim_person(i));
     add_studies(sim);
-    for (; sim->tab_count < SIM_REVIEWERS * SIM_TABS; sim->tab_count++)
+    for (; !sim->workflow && sim->tab_count < SIM_REVIEWERS * SIM_TABS; sim->tab_count++)
         sim->tabs[sim->tab_count] = sim_tab_new(sim, sim->tab_count / SIM_TABS, sim->tab_count % SIM_TABS);
 }

@@ -1,10 +1,11 @@
 /*
  * sim [--seed N] [--schedules N] [--steps N] [--jobs N] [--verbose] [--twice] [--canary NAME] [--canaries]
+ *     [--workflow] [--first-failure]
  *
  * Runs that many seeds, from N on, in so many processes. A failing one is told with the command that runs it again,
  * after the fewest steps at which it still fails. --twice runs each seed again and compares all that was stored and
  * answered. --canary runs them with a deliberate bug, without the conformance check; --canaries runs every canary until
- * it is caught.
+ * it is caught. --workflow runs the scenario of workflow.c. --first-failure stops there, without shrinking.
  */
 #include "sim.h"
 
@@ -23,7 +24,7 @@ static struct sim sim;
 struct wish {
     uint64_t seed;
     unsigned schedules, steps, jobs;
-    bool verbose, twice, canaries;
+    bool verbose, twice, canaries, first_failure;
     enum evd_canary canary;
 };
 
@@ -69,8 +70,9 @@ static void tell(const struct wish *wish, uint64_t seed) {
     quietly.verbose = false;
     unsigned fewest = shrink(&quietly, seed, failed_at);
     bool passes = run(&quietly, seed, fewest);
-    (void)printf("seed %llu fails: %s\n  again: make sim SEED=%llu STEPS=%u SCHEDULES=1\n", (unsigned long long)seed,
-                 passes ? failure : sim.failure, (unsigned long long)seed, passes ? wish->steps : fewest);
+    (void)printf("seed %llu fails: %s\n  again: make sim SEED=%llu STEPS=%u SCHEDULES=1%s\n", (unsigned long long)seed,
+                 passes ? failure : sim.failure, (unsigned long long)seed, passes ? wish->steps : fewest,
+                 sim.workflow ? " SIM_FLAGS=--workflow" : "");
 }
 
 /* A seed is one story: told again, every byte of it is the same. */
@@ -86,7 +88,7 @@ static bool runs_the_same(const struct wish *wish, uint64_t seed) {
 struct total {
     unsigned long long answers, commits, crashes;
     unsigned passed, failed;
-    uint64_t digest;
+    uint64_t digest, commands_committed;
 };
 
 static void run_one(const struct wish *wish, unsigned at, struct total *total) {
@@ -95,6 +97,11 @@ static void run_one(const struct wish *wish, unsigned at, struct total *total) {
     total->commits += sim.commits;
     total->crashes += sim.crashes;
     total->digest += sim.digest * (2 * (uint64_t)at + 1);
+    total->commands_committed |= sim.commands_committed;
+    if (!fine && wish->first_failure) {
+        (void)printf("seed %llu fails: %s\n", (unsigned long long)sim.seed, sim.failure);
+        exit(EXIT_FAILURE);
+    }
     if (!fine) {
         tell(wish, wish->seed + at);
     } else if (wish->twice && !runs_the_same(wish, wish->seed + at)) {
@@ -136,6 +143,7 @@ static int run_all(const struct wish *wish) {
         sum.answers += totals[job].answers;
         sum.commits += totals[job].commits;
         sum.crashes += totals[job].crashes;
+        sum.commands_committed |= totals[job].commands_committed;
         sum.passed += totals[job].passed;
         sum.digest += totals[job].digest;
     }
@@ -143,7 +151,9 @@ static int run_all(const struct wish *wish) {
     (void)printf("%u seeds of %u steps: %llu answers, %llu commits, %llu crashes of a host, digest %016llx\n",
                  wish->schedules, wish->steps, sum.answers, sum.commits, sum.crashes, (unsigned long long)sum.digest);
     (void)printf("%u passed, %u failed\n", sum.passed, wish->schedules - sum.passed);
-    return sum.passed == wish->schedules ? EXIT_SUCCESS : EXIT_FAILURE;
+    const char *missing = sim.workflow && wish->schedules >= 50 ? sim_workflow_missing(sum.commands_committed) : NULL;
+    if (missing != NULL) (void)printf("%s never committed\n", missing);
+    return sum.passed == wish->schedules && missing == NULL ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
 int main(int argc, char *argv[]) {
@@ -155,6 +165,8 @@ int main(int argc, char *argv[]) {
                                             {"twice", no_argument, NULL, '2'},
                                             {"canary", required_argument, NULL, 'c'},
                                             {"canaries", no_argument, NULL, 'a'},
+                                            {"workflow", no_argument, NULL, 'w'},
+                                            {"first-failure", no_argument, NULL, 'f'},
                                             {NULL, 0, NULL, 0}};
     struct wish wish = {.seed = 1, .schedules = 100, .steps = 1500, .jobs = 1, .canary = EVD_CANARY_COUNT};
     for (int option; (option = getopt_long(argc, argv, "", options, NULL)) != -1;) {
@@ -167,6 +179,8 @@ int main(int argc, char *argv[]) {
         case '2': wish.twice = true; break;
         case 'c': wish.canary = canary(optarg); break;
         case 'a': wish.canaries = true; break;
+        case 'w': sim.workflow = true; break;
+        case 'f': wish.first_failure = true; break;
         default: return 2;
         }
     }

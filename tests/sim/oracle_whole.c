@@ -193,12 +193,12 @@ void sim_oracle_whole(struct sim *sim) {
     check_copies(sim);
     check_acknowledged(sim);
     check_ledger(sim);
-    sim_oracle_operations(sim);
+    (sim->workflow ? sim_oracle_workflow : sim_oracle_operations)(sim);
     SIM_EACH(sim, FORM_SESSION, form_session, session) {
         check_session(sim, session);
     }
     SIM_EACH(sim, STUDY, study, study) {
-        for (unsigned form = 0; form < SIM_FORMS && !sim->failed; form++)
+        for (unsigned form = 0; !sim->workflow && form < SIM_FORMS && !sim->failed; form++)
             check_summary(sim, study, form);
     }
 }

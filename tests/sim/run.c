@@ -24,7 +24,7 @@ static void converge(struct sim *sim) {
 }
 
 bool sim_run(struct sim *sim, uint64_t seed, unsigned steps, bool verbose, bool conformance) {
-    memset(sim, 0, sizeof *sim);
+    *sim = (struct sim){.workflow = sim->workflow};
     sim->seed = seed;
     sim->steps = steps;
     sim->verbose = verbose;

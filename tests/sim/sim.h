@@ -48,6 +48,9 @@ enum {
     SIM_SAID_BYTES = 600
 };
 
+/* The stages of the workflow scenario: the first three bind the form, the last two the profile. */
+enum { SIM_EXTRACTION, SIM_DEPENDENT, SIM_COMBINED, SIM_SCREENING, SIM_STAGES };
+
 struct sim;
 struct sim_tab;
 
@@ -257,6 +260,15 @@ void sim_admin_step(struct sim *sim, bool calm);
 void sim_admin_answer(struct sim *sim, struct sim_intent *intent, const struct sim_answer *answer);
 bool sim_admin_is_settled(const struct sim *sim);
 
+/* The workflow scenario. */
+
+void sim_workflow_set_up(struct sim *sim);
+void sim_workflow_step(struct sim *sim);
+
+/** The bits that stand for a command of the scenario, and the name of one whose bits are not set (NULL: none). */
+uint64_t sim_workflow_bits(const struct evd_command *command);
+const char *sim_workflow_missing(uint64_t committed);
+
 /* Faults. */
 
 struct sim_faults {
@@ -333,10 +345,13 @@ struct sim {
     size_t intent_count, intent_capacity;
     struct sim_attempt *attempts;
     struct sim_call *finished; /* to be freed after the step */
-    evd_uuid admin_id, project, stages[SIM_FORMS], forms[SIM_FORMS], studies[SIM_STUDIES_MOST];
+    evd_uuid admin_id, project, stages[SIM_STAGES], forms[SIM_FORMS], studies[SIM_STUDIES_MOST];
     struct sim_tab *tabs[SIM_REVIEWERS * SIM_TABS], *all_tabs;
     unsigned study_count, tab_count, tokens, keys, holders;
     struct sim_admin admin;
+    bool workflow; /* the scenario of workflow.c, in place of the tabs and the administrator; set before sim_run */
+    evd_uuid profile, last_change, last_operation;
+    uint64_t commands_committed; /* see sim_workflow_bits */
     struct sim_shown shown[SIM_SHOWN];
     unsigned shown_count; /* ever; the last SIM_SHOWN are kept */
     struct sim_oracle *oracle;

@@ -118,6 +118,7 @@ static void host_start(struct sim_host *host) {
     struct evd_driver_options drives = {
         .runtime = host->runtime, .clock = &host->clock.clock, .observer = {.self = host, .stuck = on_stuck}};
     drives.plans = evd_operation_plans(&drives.plan_count);
+    if (host->sim->workflow) drives.jobs = evd_jobs();
     host->driver = evd_driver_open(&drives);
     sim_fleet_join(host);
     host->dying = false;
@@ -168,8 +169,12 @@ static void let_others_in(struct sim *sim) {
     if (sim->depth == NESTED_AT_MOST) return;
     sim->depth++;
     while (sim_chance(sim, sim->faults.between, 1000)) {
-        if (sim->faults.churn) sim_admin_step(sim, false);
-        sim_tab_step(sim->tabs[sim_below(sim, sim->tab_count)], false);
+        if (sim->workflow) {
+            sim_workflow_step(sim);
+        } else {
+            if (sim->faults.churn) sim_admin_step(sim, false);
+            sim_tab_step(sim->tabs[sim_below(sim, sim->tab_count)], false);
+        }
         sim_deliver(sim, true);
         sim_host_run(&sim->hosts[sim_below(sim, sim->host_count)]);
         if (sim_chance(sim, sim->faults.slow, 1000)) sim_pass(sim, 1 + sim_below(sim, SLOW_MS));
@@ -230,6 +235,9 @@ void sim_world_step(struct sim *sim, bool calm) {
     } else if (what < 52) {
         sim_pass(sim, 1 + sim_below(sim, 40));
         sim_host_run(&sim->hosts[sim_below(sim, sim->host_count)]);
+    } else if (sim->workflow && what < 96) {
+        if (!calm) sim_workflow_step(sim);
+        sim_deliver(sim, true);
     } else if (what < 91) {
         if (sim->hasty && sim_below(sim, 4) == 0) sim_admin_step(sim, calm);
         sim_tab_step(sim->tabs[sim_below(sim, sim->tab_count)], calm);
@@ -290,6 +298,11 @@ void sim_world_open(struct sim *sim) {
     sim->hasty = faults.hasty;
     sim->fleet = sim_below(sim, 2) == 0;
     sim_fleet_faults(sim, &faults);
+    if (sim->workflow) faults.between /= 4; /* every nested step sends a request, so they would multiply */
+    if (sim->workflow && !sim->fleet) {     /* a drain without a fleet needs what the embedded store guarantees */
+        sim->host_count = 1;
+        faults.delayed = 0;
+    }
     sim_fleet_limit(sim);
     for (unsigned i = 0; i < sim->host_count; i++)
         host_init(sim, i);
