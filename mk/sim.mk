@@ -29,7 +29,7 @@ $(SIM_RUNS):
 	@$(MAKE) --no-print-directory PROFILE=$(SIM_PROFILE) run-$@
 
 run-sim: $(SIM)
-	@$(SIM) --seed $(SEED) --schedules $(SCHEDULES) --steps $(STEPS) --jobs $(JOBS)
+	@$(SIM) $(SIM_FLAGS) --seed $(SEED) --schedules $(SCHEDULES) --steps $(STEPS) --jobs $(JOBS)
 
 run-sim-long: $(SIM)
 	@$(SIM) --seed $(SEED) --schedules 100000 --steps $(STEPS) --jobs $(JOBS)
@@ -55,6 +55,22 @@ check-sim-canaries: $(SIM)
 	    status=$$?; cat $(O)/log/canaries.log; \
 	    awk '/^[0-9]+ passed, [0-9]+ failed/ { print $$1, $$3, 0 }' $(O)/log/canaries.log >$(BUILD)/totals/$@@$(PROFILE); \
 	    exit $$status
+
+CHECK_STAGES      += check-sim-workflow
+CHECK_FULL_STAGES += check-sim-workflow-more check-sim-mutations
+.PHONY: check-sim-workflow check-sim-workflow-more check-sim-mutations
+
+check-sim-workflow: $(SIM)
+	@$(SIM) --workflow --schedules 60 --steps 600 --jobs $(JOBS)
+
+check-sim-workflow-more: $(SIM)
+	@$(SIM) --workflow --seed 61 --schedules 940 --steps 600 --jobs $(JOBS)
+
+check-sim-mutations: $(SIM)
+	@COMPILE='$(CC) -D_GNU_SOURCE -Iinclude -Isrc -include evidenced/base/banned.h' LINK='$(CC) $(ALL_LDFLAGS)' \
+	    LIBS='$(filter-out %/main.o,$(SIM_OBJS)) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)' \
+	    SOURCES=src MUTATIONS=tests/sim/mutations ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' \
+	    tests/unit/locks/mutate $(O)/sim-mutations $(O)/tests/sim/main
 
 check-sim-store: $(SIM_STORE_TESTS)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(SIM_STORE_TESTS)

@@ -110,8 +110,13 @@ void sim_oracle_committed(struct sim *sim, const struct simulated_commit *commit
     check_level(sim, attempt);
     sim_bulk_check_commit(sim, commit);
     sim_oracle_member(sim, attempt, commit);
+    if (sim->workflow) sim_oracle_workflow_commit(sim, commit);
     if (intent == NULL) {
         check_step(sim, attempt, commit);
+        return;
+    }
+    if (sim->workflow) { /* the oracles below know only the tabs' forms */
+        if (sim_written(commit, EVD_IN_COMMAND_LEDGER) != NULL) take_effect(sim, intent, commit->snapshot);
         return;
     }
     if (!sim->failed) sim_oracle_text(sim, intent, commit);
@@ -140,7 +145,7 @@ static void acknowledge(struct sim *sim, const struct sim_intent *intent, const 
 static void check_success(struct sim *sim, struct sim_intent *intent, const struct sim_answer *answer,
                           const char *receipt) {
     const struct evd_command *command = intent->command;
-    if (command->commit == EVD_COMMIT_READ) return;
+    if (command->commit == EVD_COMMIT_READ || (sim->workflow && !evd_command_is_ledgered(command))) return;
     bool written = intent->landed > 0 || command == &evd_command_renew_draft_lease ||
                    (sim_autosaves(command) && sim_is_written(sim, intent));
     if (!written) sim_fail(sim, "%s says it took effect and did not", command->name);
@@ -175,6 +180,7 @@ void sim_oracle_answered(struct sim *sim, struct sim_intent *intent, const struc
     if (receipt != NULL) sim_digest(sim, receipt, strlen(receipt));
     if (answer->code == EVD_OK) check_success(sim, intent, answer, receipt);
     check_code(sim, intent, answer);
+    if (sim->workflow) return;
     sim_oracle_member_answered(sim, intent, answer);
     sim_oracle_copy(sim, intent, answer);
     sim_oracle_deserved(sim, intent, answer);

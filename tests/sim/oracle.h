@@ -71,6 +71,7 @@ struct sim_oracle {
     size_t revocation_count, revocation_capacity;
     evd_uuid *steps; /* command ids of drivers that took effect */
     size_t step_count, step_capacity;
+    uint64_t fence_broken_at;                 /* the last instant at which a fence expired or was released by hand */
     int64_t level;                            /* the newest version that has written */
     unsigned late;                            /* commits that landed when their attempts had ended */
     evd_stamp study_stamps[SIM_STUDIES_MOST]; /* the largest under which evidence of the study was written */
@@ -189,6 +190,11 @@ void sim_oracle_receipt(struct sim *sim, const struct sim_intent *intent, const 
 
 /** Of what was looked at last. */
 void sim_oracle_operations(struct sim *sim);
+
+/* oracle_workflow.c: after a commit, and of what was looked at last. */
+void sim_oracle_workflow_commit(struct sim *sim, const struct simulated_commit *commit);
+void sim_oracle_workflow(struct sim *sim);
+const struct evd_profile_summary *sim_screening_of(const struct evd_study *study);
 
 void sim_oracle_read(struct sim *sim, const struct sim_intent *intent, const struct sim_answer *answer);
 
