@@ -1,0 +1,54 @@
+/* Gold in the workflow scenario, recomputed from the sessions without the product's rules. */
+#include "oracle.h"
+
+#include "evidenced/domain/answer.h"
+#include "evidenced/records/list.h"
+
+const struct evd_gold_task *sim_task_of(const struct evd_study *study) {
+    static const struct evd_gold_task none;
+    return study->summary == NULL || study->summary->tasks.count == 0 ? &none : study->summary->tasks.items;
+}
+
+static const struct evd_annotation_revision *pinned_choice(struct sim *sim, evd_uuid version) {
+    static const struct evd_annotation_revision none;
+    const struct evd_pin_map *map = sim_at(sim, SIM_NOW, EVD_IN_PIN_MAP, version);
+    struct evd_pins pins;
+    if (map == NULL || !evd_pins_unpack(map->pins, &pins)) return &none;
+    const struct evd_pin *pin = evd_pins_find(pins, evd_answer_context(EVD_TEXT("q"), NULL, 0));
+    return pin == NULL ? &none : sim_at(sim, SIM_NOW, EVD_IN_ANNOTATION_REVISION, pin->revision);
+}
+
+static void check_answer(struct sim *sim, const struct evd_gold_snapshot *gold, const json_t *request) {
+    const struct evd_annotation_revision *answer = pinned_choice(sim, gold->base.id);
+    const json_t *chosen = json_array_get(json_object_get(json_object_get(request, "resolution"), "answers"), 0);
+    int origin = gold->inputs.count == 1 ? EVD_ORIGIN_SINGLE_REVIEWER : EVD_ORIGIN_UNANIMOUS;
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        if (!evd_text_equal(pinned_choice(sim, gold->inputs.items[i])->value.text, answer->value.text))
+            origin = EVD_ORIGIN_RECONCILED;
+    if (answer->seq > 0 && answer->origin.value != origin) sim_fail(sim, "a gold answer has the wrong origin");
+    if (chosen == NULL
+            ? origin == EVD_ORIGIN_RECONCILED
+            : !evd_text_equal(answer->value.text, evd_text_from(json_string_value(json_object_get(chosen, "value")))))
+        sim_fail(sim, "a gold answer was neither agreed nor chosen");
+}
+
+void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, const struct evd_gold_snapshot *gold,
+                     int64_t qualifying) {
+    const struct sim_intent *intent = ((const struct sim_attempt *)commit->tag)->intent;
+    const json_t *request = intent == NULL ? NULL : intent->asked_for;
+    const struct evd_gold_task *before =
+        sim_task_of(sim_at(sim, simulated_store_now(sim->store) - 1, EVD_IN_STUDY, gold->study));
+    size_t count, current = 0;
+    const void **sessions = sim_all(sim, SIM_NOW, EVD_IN_FORM_SESSION, &count);
+    for (size_t i = 0; i < count; i++)
+        current += evd_uuids_contain(gold->inputs, ((const struct evd_form_session *)sessions[i])->current_version);
+    if (!json_is_true(json_object_get(request, "completeAnyway")) &&
+        (current != gold->inputs.count || (int64_t)current != qualifying))
+        sim_fail(sim, "gold was published from outdated candidates");
+    if (!evd_uuid_equal(gold->previous, before->gold) ||
+        (request != NULL && !evd_uuid_equal(sim_uuid_in(request, "baseGold"), before->gold)))
+        sim_fail(sim, "gold replaced a snapshot that its publisher had not seen");
+    if (request != NULL && (before->claim == NULL || sim_number_in(request, "generation") != before->generation))
+        sim_fail(sim, "gold was published without the editor claim");
+    check_answer(sim, gold, request);
+}
