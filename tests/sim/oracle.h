@@ -196,6 +196,14 @@ void sim_oracle_workflow_commit(struct sim *sim, const struct simulated_commit *
 void sim_oracle_workflow(struct sim *sim);
 const struct evd_profile_summary *sim_screening_of(const struct evd_study *study);
 
+/* oracle_effects.c: after sim_look. */
+void sim_oracle_effects(struct sim *sim);
+
+/* oracle_gold.c */
+const struct evd_gold_task *sim_task_of(const struct evd_study *study);
+void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, const struct evd_gold_snapshot *gold,
+                     int64_t qualifying);
+
 void sim_oracle_read(struct sim *sim, const struct sim_intent *intent, const struct sim_answer *answer);
 
 #endif

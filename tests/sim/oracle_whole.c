@@ -95,7 +95,8 @@ static void check_heads(struct sim *sim) {
         const struct evd_annotation_revision *revision =
             sim_find(sim, EVD_IN_ANNOTATION_REVISION, head->current_revision);
         bool fits = revision != NULL && revision->seq == head->revision_seq &&
-                    evd_uuid_equal(revision->head, head->base.id) && evd_uuid_equal(revision->author, head->author);
+                    evd_uuid_equal(revision->head, head->base.id) &&
+                    (head->scope.value == EVD_SCOPE_GOLD || evd_uuid_equal(revision->author, head->author));
         if (!fits) sim_fail(sim, "an answer's head is not at its newest revision");
     }
 }

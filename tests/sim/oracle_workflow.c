@@ -182,6 +182,10 @@ static void check_write(struct sim *sim, const struct simulated_commit *commit, 
         check_boundary(sim, commit, sim->stages[SIM_EXTRACTION]); /* it always binds the form and holds every study */
         if (evd_uuid_is_nil(version->actor)) check_boundary(sim, commit, version->route_stage);
         check_admission(sim, commit, version);
+    } else if (write->key.in == EVD_IN_GOLD_SNAPSHOT) {
+        const struct evd_gold_snapshot *gold = sim_after(sim, write);
+        check_boundary(sim, commit, sim->stages[SIM_EXTRACTION]);
+        sim_oracle_gold(sim, commit, gold, count_sessions(sim, commit->snapshot, gold->study).qualifying);
     } else if (write->key.in == EVD_IN_DECISION) {
         check_boundary(sim, commit, sim->profile);
         check_boundary(sim, commit, sim->stages[SIM_SCREENING]);
@@ -212,6 +216,7 @@ void sim_oracle_workflow_commit(struct sim *sim, const struct simulated_commit *
 
 void sim_oracle_workflow(struct sim *sim) {
     unsigned running = 0, publishing = 0;
+    sim_oracle_effects(sim);
     SIM_EACH(sim, OPERATION, operation, operation) {
         if (operation->status.value != EVD_OPERATION_RUNNING) continue;
         running++;

@@ -7,6 +7,7 @@
 #include "oracle.h"
 
 #include "evidenced/domain/answer.h"
+#include "evidenced/read/gold.h"
 #include "evidenced/records/keys.h"
 
 /* Bodies are JSON with single quotes and $variables. */
@@ -21,6 +22,9 @@
     "'questions':[{'id':'arm','label':'Arm','kind':'unit'},{'id':'q','label':'Q','kind':'choice','options':[{'id':'o$" \
     "nextSeq','label':'O'}]}]"
 #define DEFINITION "'definition':{'agreement':{'mode':$mode}}"
+#define RECONCILE(answers)                                                                                             \
+    "{'generation':$generation,'inputEtag':$inputEtag,'baseGold':$gold,'baseVersion':$saved,'completeAnyway':$flag,'"  \
+    "resolution':{'answers':[" answers "]}}"
 
 enum { ANY = -1, ANY_FORM = -2, ANY_PROFILE = -3 };
 
@@ -51,6 +55,14 @@ static const struct action {
      "{'complete':" SAVE ",'decide':{" VOTE ",'baseDecision':$vote}}"},
     {&evd_command_adjudicate, 6, ANY_PROFILE, "{" VOTE ",'inputs':$inputs}"},
     {&evd_command_correct_study, 2, ANY, "{'metadataVersion':$metadata,'set':{'title':$newId}}"},
+    {&evd_command_next_task, 4, ANY, NULL},
+    {&evd_command_start_task, 8, ANY, "{}"},
+    {&evd_command_release_task, 2, ANY, "{'generation':$generation}"},
+    {&evd_command_save_reconciliation, 3, ANY, RECONCILE("")},
+    {&evd_command_complete_reconciliation, 6, ANY, RECONCILE("")},
+    {&evd_command_complete_reconciliation, 6, ANY,
+     RECONCILE("{'question':'q','value':'o$formSeq','baseRevision':null}")},
+    {&evd_command_approve_unanimous, 1, ANY, "{}"},
     {&evd_command_edit_form, 4, ANY, "{'baseVersion':$formHead," QUESTIONS "}"},
     {&evd_command_preview_form, 1, ANY, NULL},
     {&evd_command_publish_form, 5, ANY,
@@ -153,6 +165,10 @@ static json_t *variable(struct sim *sim, const struct evd_ids *ids, struct evd_t
     VARIABLE("study", id_json(ids->study));
     VARIABLE("reviewer", id_json(ids->investigator));
     VARIABLE("metadata", json_integer(study->metadata_seq));
+    VARIABLE("generation", json_integer(sim_task_of(study)->generation));
+    VARIABLE("inputEtag", id_json(evd_input_etag(sim_task_of(study)->inputs)));
+    VARIABLE("gold", id_json(sim_task_of(study)->gold));
+    VARIABLE("saved", id_json(sim_task_of(study)->saved));
     VARIABLE("vote", own_vote(sim_screening_of(study), ids->investigator));
     VARIABLE("inputs", inputs_of(sim_screening_of(study)));
     VARIABLE("base", id_json(STORED(FORM_SESSION, form_session, ids->session)->current_version));
