@@ -67,7 +67,9 @@ static void compare_messages(void) {
                       call, collection, seen.calls);
         writes = writes || (kind >= 2 && strcmp(call, "swap") != 0);
         /* One that may be there already is looked for. */
-        if (strcmp(call, "insert") == 0 && strcmp(collection, "exposure") == 0) (void)take_message("find", collection);
+        bool may_exist = strcmp(collection, "exposure") == 0 || strcmp(collection, "inboxItem") == 0 ||
+                         strcmp(collection, "intent") == 0;
+        if (strcmp(call, "insert") == 0 && may_exist) (void)take_message("find", collection);
     }
     bool commits = take_message("commitTransaction", "");
     ck_assert_msg(commits || !writes, "no commit for\n%s", seen.calls);

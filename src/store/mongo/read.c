@@ -170,11 +170,21 @@ static void after_append(bson_t *filter, const struct evd_range *range) {
     bson_append_array_end(filter, &alternatives);
 }
 
+/* The planner takes no index bounds from the $or, and would walk from the start of the range on every page. */
+static void start_append(bson_t *filter, const struct evd_range *range) {
+    bson_t condition;
+    bson_append_document_begin(filter, range->index->paths[range->equal_count], -1, &condition);
+    value_append(&condition, range->descending ? "$lte" : "$gte", &range->after[0]);
+    bson_append_document_end(filter, &condition);
+}
+
 static void filter_append(bson_t *filter, const struct evd_range *range) {
     evd_mongo_project_append(filter, "projectId", range->project);
     for (size_t i = 0; i < range->index->path_count; i++)
         if (i < range->equal_count)
             value_append(filter, range->index->paths[i], &range->equal[i]);
+        else if (i == range->equal_count && range->after != NULL)
+            start_append(filter, range);
         else
             present_append(filter, range->index->paths[i]);
     if (range->after != NULL) after_append(filter, range);
