@@ -5,6 +5,7 @@
 #include "saves.h"
 
 #include "evidenced/base/clock.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/dictionary.h"
 #include "evidenced/store/mongo.h"
 
@@ -245,6 +246,59 @@ START_TEST(a_Save_asks_the_same_of_the_server_for_200_answers_as_for_10) {
 }
 END_TEST
 
+static int64_t examined_keys(void) {
+    mongoc_client_t *client = mongo_client_new(server_uri("?directConnection=true"));
+    bson_t reply;
+    bson_iter_t all, scanned;
+    bson_error_t error;
+    ck_assert(mongo_client_run(client, "admin", "{\"serverStatus\": 1}", &reply, &error));
+    ck_assert(bson_iter_init(&all, &reply) &&
+              bson_iter_find_descendant(&all, "metrics.queryExecutor.scanned", &scanned));
+    int64_t count = bson_iter_as_int64(&scanned);
+    bson_destroy(&reply);
+    mongoc_client_destroy(client);
+    return count;
+}
+
+START_TEST(a_page_examines_no_index_keys_before_its_cursor) {
+    enum { STUDIES = 100 };
+    struct evd_key keys[2];
+    struct evd_image images[2];
+    struct evd_write writes[STUDIES];
+    struct evd_arena arena;
+    struct evd_txn *txn;
+    saves_open();
+    evd_arena_init(&arena, EVD_MIB);
+    for (unsigned i = 0; i < STUDIES; i++) {
+        struct evd_study study = {.base = {command_id(i + 1), person(1), 1, 1}, .random_key = i + 1, .added_at = 1};
+        writes[i] = (struct evd_write){.kind = EVD_INSERT,
+                                       .key = {.project = person(1), .in = EVD_IN_STUDY, .id = study.base.id},
+                                       .after = evd_bson_encode(&evd_type_study, &study, &arena)};
+    }
+    ck_assert_int_eq(evd_txn_open(house.store, EVD_READ_SNAPSHOT, INT64_MAX, &arena, &txn).status, EVD_STORE_OK);
+    ck_assert_int_eq(evd_txn_commit(txn, writes, STUDIES).status, EVD_STORE_OK);
+    evd_txn_close(txn);
+    ck_assert_int_eq(evd_txn_open(house.store, EVD_READ_SNAPSHOT, INT64_MAX, &arena, &txn).status, EVD_STORE_OK);
+    for (int descending = 0; descending < 2; descending++) {
+        struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = 50};
+        struct evd_range range = {.index = evd_index_of(EVD_INDEX_studies),
+                                  .project = person(1),
+                                  .after = &after,
+                                  .after_id = command_id(50),
+                                  .descending = descending == 1,
+                                  .limit = 2};
+        size_t count;
+        int64_t before = examined_keys();
+        ck_assert_int_eq(evd_txn_scan(txn, &range, keys, images, &count).status, EVD_STORE_OK);
+        ck_assert(count == 2 && evd_uuid_equal(keys[0].id, command_id(descending ? 49 : 51)));
+        ck_assert_int_le(examined_keys() - before, 10);
+    }
+    evd_txn_close(txn);
+    evd_arena_done(&arena);
+    saves_close();
+}
+END_TEST
+
 MONGODB_TEST_MAIN("MongoDB: commands under failures", a_connection_dropped_at_an_insert_does_not_block_the_study,
                   a_transaction_too_large_for_the_cache_is_refused_without_a_retry,
                   a_write_conflict_runs_the_command_again, a_write_conflict_for_ever_is_told_and_leaves_nothing,
@@ -254,4 +308,5 @@ MONGODB_TEST_MAIN("MongoDB: commands under failures", a_connection_dropped_at_an
                   a_collection_that_was_dropped_is_made_again,
                   indexes_over_many_records_are_built_by_an_order_and_not_by_a_start,
                   indexes_over_few_records_are_made_at_the_start,
-                  a_Save_asks_the_same_of_the_server_for_200_answers_as_for_10)
+                  a_Save_asks_the_same_of_the_server_for_200_answers_as_for_10,
+                  a_page_examines_no_index_keys_before_its_cursor)
