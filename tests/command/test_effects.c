@@ -10,6 +10,7 @@
 #include "evidenced/effects/statistics.h"
 #include "evidenced/operation/job.h"
 #include "evidenced/operation/phase.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/runtime/writes.h"
 
 enum { CROWD = EVD_INLINE_RECIPIENTS + 5, DAY_MS = 86400000 };
@@ -349,6 +350,38 @@ START_TEST(the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit) {
 }
 END_TEST
 
+enum { STAGE_BATCH = 1000 };
+
+static void add_stages_derive(struct evd_call *call) {
+    for (unsigned i = 0; i < STAGE_BATCH; i++) {
+        evd_uuid id = evd_made_id("stage", house.project, call->command_id, i);
+        struct evd_stage stage = {
+            .base.id = id, .name = EVD_TEXT("S"), .status = evd_name_of(EVD_STAGE_STATUS_ACTIVE), .settings_seq = 1};
+        struct evd_settings_version settings = {.base.id = evd_settings_version_id(house.project, id, 1),
+                                                .stage = id,
+                                                .seq = 1,
+                                                .session_timeout_minutes = 1,
+                                                .suspended_grace_minutes = 1};
+        EVD_INSERT_RECORD(call, stage, &stage);
+        EVD_INSERT_RECORD(call, settings_version, &settings);
+    }
+    call->receipt = EVD_TEXT("{}");
+}
+
+START_TEST(a_fold_of_more_stages_than_one_read_holds_is_refused) {
+    static const struct evd_command add_stages = {
+        .name = "AddStages", .needs = EVD_CAN_READ, .scope = EVD_WRITES_DEFINITIONS, .derive = add_stages_derive};
+    begin();
+    for (unsigned count = 1; count <= EVD_LIMIT_READ_KEYS; count += STAGE_BATCH)
+        request(&add_stages, 0, NULL);
+    reply_done(&last);
+    last = ask(&house, evd_job_fold_statistics.command, (struct evd_ids){.project = house.project}, person(0),
+               command_id(key++), NULL);
+    ck_assert_int_eq(last.code, EVD_SIZE_LIMIT_EXCEEDED);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: effects", notices_are_inline_up_to_the_limit_and_a_retry_or_replay_adds_none,
               a_fan_out_survives_restarts_and_a_second_dispatcher,
               only_an_operation_still_running_at_its_limit_is_reported_as_stalled,
@@ -356,4 +389,5 @@ EVD_TEST_MAIN("commands: effects", notices_are_inline_up_to_the_limit_and_a_retr
               failing_mail_backs_off_is_abandoned_and_then_expires,
               queued_mail_is_dropped_after_opting_out_or_leaving_the_project,
               progress_is_exact_through_racing_folds_and_a_recount_repairs_damage,
-              an_import_notifies_its_requester_once, the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit)
+              an_import_notifies_its_requester_once, the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit,
+              a_fold_of_more_stages_than_one_read_holds_is_refused)

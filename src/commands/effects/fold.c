@@ -5,17 +5,20 @@
 #include "evidenced/operation/job.h"
 
 enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000, FOLD_IDLE_ROUNDS = 150 };
+_Static_assert(EVD_LIMIT_READ_KEYS + FOLD_RECORDS <= EVD_LIMIT_WRITES, "a fold fits one commit");
 
 struct fold {
     struct evd_pending pending;
     struct evd_stage_totals **changed;
     size_t count;
-    bool again;
+    bool again, too_many_stages;
 };
 
 static void fold_read(struct evd_call *call) {
     struct fold *fold = EVD_CALL_STATE(call, fold);
     const struct evd_workflow *workflow = evd_workflow_read(call);
+    fold->too_many_stages = workflow->count > EVD_LIMIT_READ_KEYS;
+    if (fold->too_many_stages) return;
     const struct evd_stage_totals **stored =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_stage_totals *, workflow->count);
     fold->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_totals *, workflow->count);
@@ -34,6 +37,11 @@ static void fold_read(struct evd_call *call) {
     }
 }
 
+static struct evd_outcome fold_refuse(struct evd_call *call) {
+    const struct fold *fold = call->state;
+    return evd_outcome_of(fold->too_many_stages ? EVD_SIZE_LIMIT_EXCEEDED : EVD_OK);
+}
+
 static void fold_derive(struct evd_call *call) {
     const struct fold *fold = call->state;
     for (size_t i = 0; i < fold->count; i++)
@@ -45,7 +53,10 @@ static void fold_derive(struct evd_call *call) {
 }
 
 static const struct evd_command fold_statistics = {EVD_JOB_COMMAND("FoldStatistics"),
-                                                   .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES, .read = fold_read,
+                                                   .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
+                                                   .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES,
+                                                   .read = fold_read,
+                                                   .refuse = fold_refuse,
                                                    .derive = fold_derive};
 
 const struct evd_job evd_job_fold_statistics = {
