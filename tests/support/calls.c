@@ -67,8 +67,10 @@ static void compare_messages(void) {
                       call, collection, seen.calls);
         writes = writes || (kind >= 2 && strcmp(call, "swap") != 0);
         /* One that may be there already is looked for. */
-        bool may_exist = strcmp(collection, "exposure") == 0 || strcmp(collection, "inboxItem") == 0 ||
-                         strcmp(collection, "intent") == 0;
+        static const char *const inserted_once[] = {"exposure", "inboxItem", "intent", "noticeResolution"};
+        bool may_exist = false;
+        for (size_t i = 0; i < sizeof inserted_once / sizeof inserted_once[0]; i++)
+            may_exist |= strcmp(collection, inserted_once[i]) == 0;
         if (strcmp(call, "insert") == 0 && may_exist) (void)take_message("find", collection);
     }
     bool commits = take_message("commitTransaction", "");
