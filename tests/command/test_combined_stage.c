@@ -166,7 +166,26 @@ START_TEST(change_requests_complete_and_decide_whole_and_duplicate_a_unit) {
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: combined stage", binding_the_profile_of_a_completing_stage_is_fenced,
+START_TEST(a_slot_can_be_released_after_its_form_moved_to_another_stage) {
+    char form[EVD_UUID_TEXT_BYTES + 1];
+    begin();
+    evd_uuid_format(ids.form, form);
+    expect(EVD_OK, &evd_command_save, 1, json_of(SAVE, stage));
+    char *release = json_of("{'baseVersion':'%s'}", text_of(&last, "versionId"));
+    ADMIN(publish_stage_settings, "{'baseVersion':1,'clear':['formId']}");
+    ADMIN(create_stage, "{'name':'T','formId':'%s'}", form);
+    evd_uuid_format(imports_id(&last, "id"), stage);
+    operations_finish(&house);
+    ids.investigator = person(1);
+    expect(EVD_OK, &evd_command_release_place, 0, release);
+    ids.investigator = evd_uuid_nil();
+    expect(EVD_OK, &evd_command_save, 2, json_of(SAVE, stage));
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: combined stage", a_slot_can_be_released_after_its_form_moved_to_another_stage,
+              binding_the_profile_of_a_completing_stage_is_fenced,
               a_vote_in_flight_is_reevaluated_under_the_new_threshold_and_policy,
               a_form_entry_is_updating_until_it_is_reevaluated,
               change_requests_complete_and_decide_whole_and_duplicate_a_unit)

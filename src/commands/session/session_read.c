@@ -3,10 +3,19 @@
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 static const struct evd_uuid *bound_stages(const struct evd_form *form, size_t *ret_count) {
     *ret_count = form == NULL ? 0 : form->bound_stages.count;
     return form == NULL ? NULL : form->bound_stages.items;
+}
+
+/* The session's stage may no longer bind the form, while its slot still counts in the stages that do. */
+static evd_uuid release_route(const struct evd_session_reads *read) {
+    size_t count;
+    const evd_uuid *stages = bound_stages(read->form, &count);
+    evd_uuid route = read->session->route_stage;
+    return count == 0 || evd_uuids_contain(read->form->bound_stages, route) ? route : stages[0];
 }
 
 /* Every bound stage's head: what closes one of them closes the form. */
@@ -132,7 +141,7 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
     evd_reader_fetch(call);
     read->is_pinned = read->base_map != NULL && evd_pins_unpack(read->base_map->pins, &read->base_pins);
     bool is_others = !evd_uuid_is_nil(bases.author) && read->session != NULL;
-    if (is_others) bases.stage = read->session->route_stage;
+    if (is_others) bases.stage = release_route(read);
     want_stages(call, read, bases.stage);
     want_keeping(call, read, bases);
     if (want_then != NULL) want_then(call);
