@@ -67,7 +67,8 @@ static void compare_messages(void) {
                       call, collection, seen.calls);
         writes = writes || (kind >= 2 && strcmp(call, "swap") != 0);
         /* One that may be there already is looked for. */
-        static const char *const inserted_once[] = {"exposure", "inboxItem", "intent", "noticeResolution"};
+        static const char *const inserted_once[] = {"exposure",         "inboxItem",        "intent",
+                                                    "noticeResolution", "studyFingerprint", "taskEntry"};
         bool may_exist = false;
         for (size_t i = 0; i < sizeof inserted_once / sizeof inserted_once[0]; i++)
             may_exist |= strcmp(collection, inserted_once[i]) == 0;
