@@ -17416,7 +17416,7 @@ components:
           type: array
           maxItems: 1000
           items:
-            $ref: "#/components/schemas/StudyRowInput"
+            $ref: "#/components/schemas/StudyRow"
           description: The rows.
         skipRefused:
           type:
@@ -19242,7 +19242,7 @@ components:
           minimum: 0
           description: The `metadataVersion` the user saw.
         set:
-          $ref: "#/components/schemas/StudyRowInput"
+          $ref: "#/components/schemas/StudyRow"
           description: Fields to set.
         clear:
           type:
@@ -27351,86 +27351,6 @@ components:
           minimum: 0
           description: The number of corrections to the study's fields.
     StudyRow:
-      type: object
-      description: One study as a source lists it. A title or an identifier is needed.
-      properties:
-        title:
-          type: string
-          maxLength: 20000
-          x-max-bytes: 20000
-          description: The title.
-        abstract:
-          type: string
-          maxLength: 60000
-          x-max-bytes: 60000
-          description: The abstract.
-        authors:
-          type: string
-          maxLength: 20000
-          x-max-bytes: 20000
-          description: Free text, as the source gives it.
-        year:
-          type: integer
-          format: int64
-          minimum: 1
-          maximum: 9999
-          description: Of publication.
-        journal:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The journal's name.
-        customId:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The project's own identifier, unique in it.
-        doi:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The DOI. Requests accept any common spelling; responses are normalised.
-        pmid:
-          type: string
-          maxLength: 200
-          x-max-bytes: 200
-          description: The PubMed id.
-        openAlexId:
-          type: string
-          maxLength: 200
-          x-max-bytes: 200
-          description: The OpenAlex id.
-        url:
-          type: string
-          maxLength: 4000
-          x-max-bytes: 4000
-          description: The study's URL.
-        pdfRelativePath:
-          type: string
-          maxLength: 1000
-          x-max-bytes: 1000
-          description: The path of the full text, relative to the project's library.
-        volume:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The journal's volume.
-        issue:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The journal's issue.
-        pages:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The page range or article number.
-        keywords:
-          type: string
-          maxLength: 20000
-          x-max-bytes: 20000
-          description: Keywords, separated by semicolons.
-    StudyRowInput:
       type: object
       description: One study as a source lists it. A title or an identifier is needed.
       properties:

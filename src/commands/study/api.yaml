@@ -73,6 +73,7 @@ types:
   study_page:
     description: One page of studies.
   study_row:
+    echoed: true
     description: One study as a source lists it. A title or an identifier is needed.
   study_view:
     description: A study.
