@@ -184,8 +184,23 @@ START_TEST(a_slot_can_be_released_after_its_form_moved_to_another_stage) {
 }
 END_TEST
 
+START_TEST(a_save_through_an_external_stage_is_refused) {
+    char form[EVD_UUID_TEXT_BYTES + 1], external[EVD_UUID_TEXT_BYTES + 1];
+    begin();
+    evd_uuid_format(ids.form, form);
+    ADMIN(create_stage, "{'name':'T','formId':'%s','source':'external'}", form);
+    evd_uuid_format(imports_id(&last, "id"), external);
+    operations_finish(&house);
+    expect(EVD_REFUSED, &evd_command_save, 1, json_of(SAVE, external));
+    ck_assert_int_eq(last.reason, EVD_REASON_OWNERSHIP);
+    expect(EVD_OK, &evd_command_save, 1, json_of(SAVE, stage));
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: combined stage", a_slot_can_be_released_after_its_form_moved_to_another_stage,
               binding_the_profile_of_a_completing_stage_is_fenced,
               a_vote_in_flight_is_reevaluated_under_the_new_threshold_and_policy,
               a_form_entry_is_updating_until_it_is_reevaluated,
-              change_requests_complete_and_decide_whole_and_duplicate_a_unit)
+              change_requests_complete_and_decide_whole_and_duplicate_a_unit,
+              a_save_through_an_external_stage_is_refused)

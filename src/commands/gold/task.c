@@ -9,6 +9,7 @@ static struct evd_outcome refuse_stages(struct evd_call *call, const struct evd_
         const struct evd_stage_rules *rules = &update->workflow->stages[i];
         if (rules->form == NULL || !evd_uuid_equal(rules->form->base.id, form)) continue;
         code = EVD_STEP_LOCKED;
+        if (rules->stage->source.value == EVD_SOURCE_EXTERNAL) continue;
         if (!evd_stage_holds(rules, update->study, evd_call_arena(call))) continue;
         if (call->now_ms < rules->form->paused_until) return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
         struct evd_outcome outcome = evd_slot_open((struct evd_slot){rules, EVD_SLOT_FORM}, update->workflow,

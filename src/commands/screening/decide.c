@@ -78,7 +78,7 @@ static struct evd_outcome refuse_decision(struct evd_call *call, const struct de
     if (evd_uuid_is_nil(evd_slot_scope(slot)))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This stage has no published screening profile."));
     struct evd_outcome scopes = evd_slot_open(slot, update->workflow, update->study, evd_call_arena(call));
-    if (scopes.code == EVD_FENCED || (scopes.code != EVD_OK && !call->approved)) return scopes;
+    if (scopes.code != EVD_OK && !(scopes.code == EVD_STAGE_COMPLETED && call->approved)) return scopes;
     if (state->version == NULL) return invalid(call, state, "profileVersion", EVD_ERROR_UNKNOWN_PROFILE_VERSION);
     if (state->version->seq < slot.rules->profile->counted_from_seq)
         return evd_stale_number(call, "profileVersion", state->version->seq, slot.rules->profile->published_seq);

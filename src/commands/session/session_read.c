@@ -78,6 +78,11 @@ static bool is_routine(const struct evd_session_reads *read, struct evd_session_
 static void read_admission(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases) {
     static const struct evd_workflow no_stages;
     read->scopes = evd_session_scopes_open(read->form, read->stages, read->stage_count);
+    for (size_t i = 0; i < read->stage_count && evd_uuid_is_nil(bases.author); i++) {
+        if (read->stages[i] == NULL || !evd_uuid_equal(read->stages[i]->base.id, bases.stage)) continue;
+        struct evd_outcome external = evd_stage_refuse_external(read->stages[i]);
+        if (external.code != EVD_OK) read->scopes = external;
+    }
     const struct evd_workflow *workflow = is_routine(read, bases) ? &no_stages : evd_workflow_read(call);
     read->update = evd_study_updates_read(call, workflow, &read->study, 1);
     if (workflow == &no_stages) return;
