@@ -111,12 +111,14 @@ static void full_child(int64_t times) {
     fine &= hit == EVD_STORE_CONFLICT;
     fine &= WRITE(inserting(thing_key(4), IMAGE(.rank = 4))) == EVD_STORE_OK;
     evd_store_close(store);
+    if (!fine) (void)fprintf(stderr, "the commit on the full disk ended as %s\n", evd_store_status_name(hit));
     _exit(fine ? 0 : 1);
 }
 
 static void full_disk(int64_t times) {
     int status = 0;
-    disk_prepare(); /* RocksDB's threads do not survive a fork: the child is the first to use it */
+    disk_prepare();            /* RocksDB's threads do not survive a fork: the child is the first to use it */
+    if (times > 0) log_only(); /* or a background write could use up the one failure */
     pid_t child = fork();
     ck_assert_int_ge(child, 0);
     if (child == 0) full_child(times);
