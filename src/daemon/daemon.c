@@ -211,7 +211,6 @@ static void open_runtime(struct evd_daemon *daemon) {
     if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_EMBEDDED)
         evd_edge_offer_backups(daemon->edge, daemon->store);
     evd_edge_start(daemon->edge, daemon->runtime);
-    evd_daemon_probe(daemon);
 }
 
 static void log_start(struct evd_daemon *daemon) {
@@ -290,6 +289,7 @@ int evd_daemon_run(const struct evd_config *config, const struct evd_config_inpu
     take_early_signals();
     bool opened = open_all(&daemon, log_fd, ret_error);
     if (opened) {
+        evd_daemon_probe(&daemon);
         evd_daemon_loop_begin(&daemon);
         evd_daemon_join(&daemon);
         evd_daemon_follow_home_map(&daemon);

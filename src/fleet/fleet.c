@@ -162,7 +162,8 @@ void evd_fleet_leave(struct evd_fleet *fleet) {
     assert(fleet->waiting == NULL);
     fleet->leaving = true;
     evd_fleet_tell(fleet);
-    while (fleet->options.has_thread && fleet->state != EVD_FLEET_LEFT && fleet->state != EVD_FLEET_TOO_OLD)
+    bool is_running = fleet->options.has_thread && fleet->runtime != NULL; /* start-up may fail before it joins */
+    while (is_running && fleet->state != EVD_FLEET_LEFT && fleet->state != EVD_FLEET_TOO_OLD)
         (void)pthread_cond_wait(&fleet->changed, &fleet->mutex);
     evd_fleet_unlock(fleet);
 }

@@ -344,6 +344,14 @@ START_TEST(whoever_is_new_to_a_project_waits_for_nobody) {
 }
 END_TEST
 
+START_TEST(an_instance_that_never_joined_leaves_at_once) {
+    struct evd_fleet *fleet = evd_fleet_new(&(struct evd_fleet_options){.has_thread = true});
+    evd_fleet_leave(fleet);
+    ck_assert_int_eq(evd_fleet_state(fleet), EVD_FLEET_JOINING);
+    evd_fleet_free(fleet);
+}
+END_TEST
+
 EVD_TEST_MAIN("fleet: instances on one store", the_first_instance_serves_at_once_and_nothing_is_written_before,
               a_newcomer_serves_when_the_others_know_of_it,
               a_newcomer_does_not_write_beside_one_that_thinks_it_is_alone,
@@ -360,4 +368,4 @@ EVD_TEST_MAIN("fleet: instances on one store", the_first_instance_serves_at_once
               beside_others_a_revocation_is_answered_when_each_says_that_what_it_had_begun_is_over,
               a_revocation_waits_for_an_attempt_that_is_under_way_in_another_instance,
               a_silent_instance_holds_a_revocation_up_until_nothing_of_it_can_land_any_more,
-              whoever_is_new_to_a_project_waits_for_nobody)
+              whoever_is_new_to_a_project_waits_for_nobody, an_instance_that_never_joined_leaves_at_once)
