@@ -11,7 +11,7 @@ import { onMongoDB, verified } from '../support/upgrade.js';
 const studies = Number(process.env['EVIDENCED_DRAIN_STUDIES'] ?? 10_000);
 
 async function post(reviewer: Caller, path: string, request: object) {
-  for (const key = newKey(); ; await setTimeout(100)) {
+  for (const key = newKey(); ; await setTimeout(1000)) {
     const reply = await reviewer.post(path, request, key);
     if (!reply.problem.retryable) return body(Promise.resolve(reply));
   }
