@@ -20,9 +20,9 @@ static unsigned run_script(const char *action, const char *options) {
     char *command = bson_strdup_printf("tests/support/mongodb-server %s \"$EVIDENCED_TEST_MONGODB_LEASES\" mongod %s",
                                        action, options);
     FILE *output = popen(command, "r");
-    require(output != NULL, command);
-    bool printed = fgets(line, sizeof line, output) != NULL;
-    require(pclose(output) == 0, command);
+    bool printed = output != NULL && fgets(line, sizeof line, output) != NULL;
+    int status = output == NULL ? -1 : pclose(output);
+    require(status == 0, command);
     bson_free(command);
     return printed ? (unsigned)strtoul(line, NULL, 10) : 0;
 }

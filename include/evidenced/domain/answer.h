@@ -11,7 +11,7 @@
  * Pure. Save is tolerant (evd_answer_check): types, options, lengths, places and elements must be right. Complete is
  * strict (evd_answers_check_complete): nothing required is missing, everything within its range and asked where it
  * stands. An empty text, an empty list and null are no answers: what is taken back is withdrawn. A text of spaces is
- * one, but does not satisfy a required question. Source: domain page §1.
+ * one, but does not satisfy a required question.
  *
  * Errors have the codes of error_codes.h and always these members: question (its id), path (steps), rule (the member of
  * the question's definition that asks for it, or `path`), expected and found (a text or null; what was found is cut

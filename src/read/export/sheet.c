@@ -94,6 +94,7 @@ static FILE *open_unnamed(struct evd_call *call) {
     if (descriptor < 0) return NULL;
     (void)unlink(path);
     FILE *file = fdopen(descriptor, "w+");
+    // cppcheck-suppress doubleFree ; a failed fdopen leaves the descriptor open
     if (file == NULL) (void)close(descriptor);
     return file;
 }
