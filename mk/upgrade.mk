@@ -11,7 +11,7 @@ CHECK_FULL_STAGES += check-mixed-fleet
 .PHONY: check-upgrade check-upgrade-mongodb check-mixed-fleet
 
 $(RELEASED_TREE)/build/release/evidenced:
-	@if git cat-file -e $(RELEASED_COMMIT) 2>/dev/null; then \
+	@if ! $(PKG_CONFIG) --atleast-version=1 libmicrohttpd && git cat-file -e $(RELEASED_COMMIT) 2>/dev/null; then \
 	    echo '  BUILD $(RELEASED_COMMIT)' && mkdir -p $(RELEASED_TREE) && \
 	    git archive $(RELEASED_COMMIT) | tar -x -C $(RELEASED_TREE) && \
 	    MAKEFLAGS= $(MAKE_COMMAND) -C $(RELEASED_TREE) -j $(JOBS) BUILD=build PROFILE=release CC='$(CCACHE) $(CC)' \
@@ -21,10 +21,10 @@ $(RELEASED_TREE)/build/release/evidenced:
 # $(call upgrade-tests,FOLDER,WRAPPER). The stage counts as skipped unless the tests run and replace its totals.
 define upgrade-tests
 @mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)
-@if [ ! -x $(RELEASED_BIN)/evidenced ]; then \
-    echo 'skipped: $@ needs commit $(RELEASED_COMMIT) (git fetch --unshallow) or RELEASED_BIN'; \
-elif $(PKG_CONFIG) --atleast-version=1 libmicrohttpd && [ '$(origin RELEASED_BIN)' = file ]; then \
+@if $(PKG_CONFIG) --atleast-version=1 libmicrohttpd && [ '$(origin RELEASED_BIN)' = file ]; then \
     echo 'skipped: $@ runs release $(RELEASED_COMMIT), which crashes with libmicrohttpd 1.0 or later'; \
+elif [ ! -x $(RELEASED_BIN)/evidenced ]; then \
+    echo 'skipped: $@ needs commit $(RELEASED_COMMIT) (git fetch --unshallow) or RELEASED_BIN'; \
 else \
     NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) RELEASED_BIN=$(abspath $(RELEASED_BIN)) \
         $2 tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(CLIENT)/$1; \
