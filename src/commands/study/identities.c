@@ -123,16 +123,6 @@ evd_uuid evd_identities_conflict(const struct evd_identities *identities, const 
     return evd_uuid_nil();
 }
 
-static bool has_equal_holder(const struct evd_identity_entry *entry, const struct evd_identity_holder *holder) {
-    size_t at = find_holder(entry, holder->study);
-    if (at == entry->record.holders.count) return false;
-    const struct evd_identity_holder *old = &entry->record.holders.items[at];
-    return old->fields == holder->fields && old->first_page == holder->first_page &&
-           evd_text_equal(old->title_key, holder->title_key) &&
-           evd_text_equal(old->former_title_key, holder->former_title_key) &&
-           evd_text_equal(old->author_key, holder->author_key);
-}
-
 void evd_identities_move(struct evd_identities *identities, const struct evd_study *before,
                          const struct evd_study *after) {
     struct evd_identity_holder holder = {.fields = 0};
@@ -140,9 +130,9 @@ void evd_identities_move(struct evd_identities *identities, const struct evd_stu
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
         struct evd_identity_entry *from = entry_of(identities, before, i), *to = entry_of(identities, after, i);
         if (before != NULL && from != NULL && from != to) remove_holder(identities->call, from, before->base.id);
-        if (to == NULL || (from == to && has_equal_holder(to, &holder))) continue;
+        if (to == NULL) continue;
         put_holder(identities->call, to, holder);
-        to->is_changed = true;
+        to->is_changed = true; /* even for an equal holder: the write makes a racing undo conflict */
     }
 }
 
