@@ -81,6 +81,9 @@ static bool tells_draft_then(struct sim *sim, const struct sim_intent *intent, c
     evd_uuid session = sim_uuid_in(answer->body, "sessionId");
     bool writes_draft = intent->command != &evd_command_discard_draft_copy;
     uint64_t then = writes_draft ? intent->landed_at : intent->decided_at;
+    /* The copy of a refused first Save has no stored draft, so the receipt shows an empty one. */
+    if (!writes_draft && sim_at(sim, then, EVD_IN_SESSION_DRAFT, session) == NULL)
+        return sim_number_in(answer->body, "etag") == 0 && evd_uuid_is_nil(sim_uuid_in(answer->body, "holder"));
     if (ledgered) return tells_draft(sim, session, answer->body, then);
     for (uint64_t at = answer->begun; at <= simulated_store_now(sim->store); at++)
         if (tells_draft(sim, session, answer->body, at)) return true;

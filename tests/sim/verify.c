@@ -28,6 +28,11 @@ static void look_for_findings(struct sim *sim, const struct evd_call *call) {
     const char *found = NULL;
     if (code == EVD_OK && call->receipt.size_bytes > 0)
         found = memmem(call->receipt.bytes, call->receipt.size_bytes, finding, strlen(finding));
+    /* Only the workflow scenario delivers notices. In the other they really are overdue after an hour. */
+    static const char undelivered[] = "\"check\":\"overdue\",\"record\":\"intent\"";
+    while (!sim->workflow && found != NULL && strncmp(found, undelivered, strlen(undelivered)) == 0)
+        found = memmem(found + 1, call->receipt.size_bytes - (size_t)(found + 1 - call->receipt.bytes), finding,
+                       strlen(finding));
     if (code != EVD_OK && !sim_asks_again(code))
         sim_fail(sim, "verification answered %s", evd_outcome_entry_of(code)->name);
     if (found != NULL) sim_fail(sim, "verification found %.*s", (int)strcspn(found, "\n"), found);
