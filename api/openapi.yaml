@@ -7207,6 +7207,18 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: coding
+          in: query
+          description: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With
+            any such mapping, 1 and 0 need one too."
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              type: string
+              maxLength: 600
+              x-max-bytes: 600
+              minLength: 1
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:

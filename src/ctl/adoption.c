@@ -23,7 +23,7 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_load = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE) | EVD_CTL_TAKES(COLUMN) |
              EVD_CTL_TAKES(MEMBER) | EVD_CTL_TAKES(REVIEWER) | EVD_CTL_TAKES(IMPORT) | EVD_CTL_TAKES(SOURCE) |
              EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(DELIMITER) | EVD_CTL_TAKES(ENCODING) |
-             EVD_CTL_TAKES(SHEET),
+             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE),
     .summary = "Load another tool's decisions and answers into a stage.",
     .details = "Reads CSV, TSV or XLSX into an external stage, all or nothing. A row finds its study by studyId, or "

@@ -100,7 +100,8 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *resp
 static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
     static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_DELIMITER, EVD_CTL_OPTION_ENCODING,
                                                  EVD_CTL_OPTION_SHEET, EVD_CTL_OPTION_REVIEWER};
-    static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER};
+    static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
+                                                   EVD_CTL_OPTION_CODING};
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     struct evd_ctl_answer response;
     struct evd_buffer path;

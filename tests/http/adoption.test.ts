@@ -58,6 +58,21 @@ test('the screening columns of an imported file become votes, and reviewers carr
   await verified(review);
 });
 
+test('a file in which -1 may mean exclude is refused until its values are mapped', async () => {
+  const { review, screening, external, ada } = await setUp(), reviewer = `reviewer=${ada.id}`;
+  const rows = review.studies.map((study, i) => `${study},${i - 1}`), file = ['studyId,Decision', ...rows];
+  const refusals = async (...mappings: string[]) => (await external.load(file, reviewer, ...mappings)).refusals?.map(refusal => refusal.code);
+  assert.deepEqual(await refusals(), ['notADecision']);
+  assert.deepEqual(await refusals('coding=-1=exclude'), ['notADecision', 'notADecision']);
+  assert.equal((await external.load(['studyId,label_included', ...rows], reviewer, 'dryRun=true')).changed, 2);
+  for (const mapping of ['1', '1=perhaps', '=include'])
+    await review.admin.refused('Malformed', 'POST', external.loadPath(`coding=${mapping}`), fileOf(file.join('\n')));
+  await external.load(file, reviewer, 'coding=-1=exclude', 'coding=0=undecided', 'coding=1=include');
+  await external.adopt();
+  const votes = await Promise.all(review.studies.map(study => screening.read(ada, study)));
+  assert.deepEqual(votes.map(vote => vote.own?.decision), ['exclude', undefined, 'include']);
+});
+
 test('answers become sessions, and a conflict blocks Complete until the reviewer chooses', async () => {
   const { review, external, ada, ben, members } = await setUp(), [study, other] = review.studies;
   await new Tab(review, ada).put({ remarks: 'Typed here' });
@@ -185,7 +200,7 @@ test('evidencectl imports, loads and adopts', async () => {
     assert.equal(status, 0, stdout + stderr);
     return stdout;
   }
-  ctl(`load ${file} --import --to-stage ${stage} --column Vote=decision --column Key=externalId --member Ada=${ada.id}`);
+  ctl(`load ${file} --import --to-stage ${stage} --column Vote=decision --column Key=externalId --coding -1=exclude --member Ada=${ada.id}`);
   assert.match(ctl(`cutover ${stage} --dry-run`), /decisions:? +1\n/);
   assert.ok(!ctl('list').includes(stage));
   ctl(`cutover ${stage}`);

@@ -46,6 +46,8 @@ export type LoadOptions = Omit<ImportOptions, 'skipRefused' | 'labels' | 'source
   targets?: Readonly<Record<string, string>>;
   /** The member id for each name in the reviewer column. */
   members?: Readonly<Record<string, string>>;
+  /** What the values of a decision column mean, as `{ 1: 'include', 2: 'exclude' }`. */
+  coding?: Readonly<Record<string, 'include' | 'exclude' | 'undecided'>>;
   /** The member whose work a row holds when it names nobody. */
   reviewer?: string;
 };
@@ -100,8 +102,9 @@ export class Operations {
   /** Load another tool's decisions and answers into an external stage, all or nothing. */
   loadExternalData(project: string, stage: string, file: Blob | string, options: LoadOptions = {}): Promise<OperationResult> {
     const { dryRun, delimiter, encoding, sheet, reviewer, mediaType = mediaTypeOf(file) } = options;
-    const [map, column, member] = [options.columns, options.targets, options.members].map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
-    const query = { dryRun, delimiter, encoding, sheet, reviewer, map, column, member };
+    const [map, column, member, coding] = [options.columns, options.targets, options.members, options.coding]
+      .map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
+    const query = { dryRun, delimiter, encoding, sheet, reviewer, map, column, member, coding };
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }
 

@@ -37,6 +37,7 @@ operations:
 queries:
   column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `ignore`, `decision`, `reason` and `question:ID`. The last three may end in `@` and a member's id."
   member: "`NAME=ID`: the member whom the reviewer column calls by this name."
+  coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
   reviewer: The member whose work a row holds when it names no reviewer.
   externalId: Only this id, exactly as it was loaded.
 

@@ -7,6 +7,7 @@ enum { MAPPINGS = 50 };
 
 const struct evd_parameter evd_parameter_load_column = {.name = "column", .max = 600, .max_count = MAPPINGS};
 const struct evd_parameter evd_parameter_load_member = {.name = "member", .max = 600, .max_count = MAPPINGS};
+const struct evd_parameter evd_parameter_load_coding = {.name = "coding", .max = 600, .max_count = MAPPINGS};
 const struct evd_parameter evd_parameter_load_reviewer = {.name = "reviewer", .kind = EVD_PARAMETER_UUID};
 
 static const struct {
@@ -47,6 +48,7 @@ static struct evd_load_column parse_mapping(struct evd_text text) {
 }
 
 struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
+    struct evd_argument codings = evd_call_argument(call, &evd_parameter_load_coding);
     struct evd_argument columns = evd_call_argument(call, &evd_parameter_load_column);
     struct evd_argument members = evd_call_argument(call, &evd_parameter_load_member);
     for (size_t i = 0; i < columns.count; i++)
@@ -64,6 +66,14 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
             return (struct evd_outcome){.code = EVD_MALFORMED,
                                         .detail = EVD_TEXT("`member` must be NAME=ID, with a member's id."),
                                         .members = EVD_TEXT("\"parameter\":\"member\"")};
+    }
+    for (size_t i = 0; i < codings.count; i++) {
+        struct evd_text value = codings.texts[i];
+        if (!evd_cell_is(take_suffix(&value, '='), "include;exclude;undecided") || value.size_bytes == 0)
+            return (struct evd_outcome){
+                .code = EVD_MALFORMED,
+                .detail = EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude or VALUE=undecided."),
+                .members = EVD_TEXT("\"parameter\":\"coding\"")};
     }
     return evd_ok();
 }
@@ -155,4 +165,18 @@ evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell) {
         if (evd_text_equal_ignoring_case(name, cell)) id = mapped;
     }
     return evd_uuid_parse(id, &reviewer) ? reviewer : evd_uuid_nil();
+}
+
+struct evd_text evd_load_decision(const struct evd_call *call, const struct evd_load_column *column,
+                                  struct evd_text cell) {
+    struct evd_argument codings = evd_call_argument(call, &evd_parameter_load_coding);
+    for (size_t i = 0; i < codings.count; i++) {
+        struct evd_text value = codings.texts[i], word = take_suffix(&value, '=');
+        if (evd_text_equal_ignoring_case(value, cell)) return word;
+    }
+    if (codings.count > 0) return cell; /* where -1 means exclude, 0 does not */
+    if (evd_cell_is(cell, "1;1.0")) return EVD_TEXT("include");
+    if (evd_cell_is(cell, "0;0.0")) return EVD_TEXT("exclude");
+    /* In a label column -1 marks an unlabelled record. Under another heading it may mean exclude. */
+    return evd_cell_is(cell, "-1;-1.0") && evd_cell_is(column->name, "label_included") ? EVD_TEXT("undecided") : cell;
 }

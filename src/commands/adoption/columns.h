@@ -5,7 +5,8 @@
 #include "commands/support.h"
 #include "evidenced/formats/table.h"
 
-extern const struct evd_parameter evd_parameter_load_column, evd_parameter_load_member, evd_parameter_load_reviewer;
+extern const struct evd_parameter evd_parameter_load_column, evd_parameter_load_member, evd_parameter_load_reviewer,
+    evd_parameter_load_coding;
 
 enum evd_load_target {
     EVD_LOAD_IGNORE,
@@ -28,7 +29,7 @@ struct evd_load_columns {
     size_t count;
 };
 
-/** For parse: Malformed unless every `column` and `member` parameter is well formed. */
+/** For parse: Malformed unless every `column`, `member` and `coding` parameter is well formed. */
 struct evd_outcome evd_load_parameters_check(const struct evd_call *call);
 
 /** The meaning of a column. `form` may be NULL. The result lives as long as the call and the name. */
@@ -44,5 +45,9 @@ struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct ev
 
 /** The member that a reviewer cell names; for an empty cell, the request's default. Nil when unknown. */
 evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell);
+
+/** The word that a coded decision stands for; otherwise the cell itself. */
+struct evd_text evd_load_decision(const struct evd_call *call, const struct evd_load_column *column,
+                                  struct evd_text cell);
 
 #endif

@@ -107,15 +107,16 @@ static evd_uuid reviewer_of(const struct parser *parser, size_t column) {
 static void parse_decision(const struct parser *parser, size_t at) {
     struct evd_load_columns columns = parser->load->columns;
     struct evd_study_patch *patch = parser->row->patch;
-    struct evd_text word = cell_at(parser, at);
-    if (evd_cell_is(word, "maybe;unsure;undecided;-1;NA;N/A;NaN;NULL")) return;
+    struct evd_text word = evd_load_decision(parser->call, &columns.items[at], cell_at(parser, at));
+    if (evd_cell_is(word, "maybe;unsure;undecided;NA;N/A;NaN;NULL")) return;
     struct evd_external_decision decision = {.stage = parser->call->ids.stage, .reviewer = reviewer_of(parser, at)};
-    if (evd_cell_is(word, "include;included;relevant;yes;y;true;1;1.0"))
+    if (evd_cell_is(word, "include;included;relevant;yes;y;true"))
         decision.verdict = evd_name_of(EVD_VERDICT_INCLUDE);
-    else if (evd_cell_is(word, "exclude;excluded;irrelevant;no;n;false;0;0.0"))
+    else if (evd_cell_is(word, "exclude;excluded;irrelevant;no;n;false"))
         decision.verdict = evd_name_of(EVD_VERDICT_EXCLUDE);
     else if (!evd_cell_is(word, "<clear>"))
-        (void)reject(parser, at, EVD_ERROR_NOT_A_DECISION);
+        reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
+            EVD_TEXT("This decision is unknown or ambiguous. Map each value, as in coding=-1=exclude.");
     size_t reason = evd_load_column_find(columns, EVD_LOAD_REASON, columns.items[at].reviewer);
     if (reason == columns.count && decision.verdict.value == EVD_VERDICT_EXCLUDE)
         reason = evd_load_column_find(columns, EVD_LOAD_REASON, evd_uuid_nil());
@@ -254,7 +255,7 @@ const struct evd_command evd_command_load_external_data = {
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_FORM_VERSION_NOT_RENDERABLE),
     .query = EVD_QUERY(&evd_parameter_dry_run, &evd_parameter_delimiter, &evd_parameter_encoding, &evd_parameter_sheet,
                        &evd_parameter_map, &evd_parameter_load_column, &evd_parameter_load_member,
-                       &evd_parameter_load_reviewer),
+                       &evd_parameter_load_reviewer, &evd_parameter_load_coding),
     .references = true,
     .body_limit_bytes = EVD_BULK_FILE_BYTES,
     .parse = load_parse,
