@@ -62,6 +62,10 @@ async function inviteReviewers() {
   await sees(ben.getByRole('alert'), /used/);
   await audit(ben, 'join-refused');
   await ben.goBack();
+  await ada.reload();
+  await click(ada, 'Create a link');
+  await click(ada, 'Revoke');
+  await sees(ada, /^Revoked$/);
 }
 
 async function importReferences() {
@@ -309,6 +313,9 @@ async function completeStage() {
   await sees(stage, 'Reason for reopening');
   await sees(ada, `An unfinished form (Ben ${MARKUP})`);
   await audit(ada, 'stages');
+  await stage.getByLabel('Reason for reopening').fill('The search was repeated');
+  await click(stage, 'Reopen');
+  await sees(stage, /^Active$/);
 }
 
 async function readInboxAndSignOut() {
