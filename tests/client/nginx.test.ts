@@ -154,7 +154,7 @@ const headers = 'Host: x\r\nConnection: close\r\n';
 test('nginx rejects the malformed requests that libmicrohttpd 0.9.75 hides', { skip }, async () => {
   const requests = [
     ...[': 36', 'X: a\r\n b', 'X: a\0b', 'Content-Length: 0\x006', 'X: a\0\nContent-Length: 36', '\0\n'].map(line => `GET /v1 HTTP/1.1\r\n${headers}${line}\r\n\r\n`),
-    ...['GET /v1\0/x', '\0GET /x HTTP/1.1\r\nGET /v1', `GET /v1?${'a&'.repeat(1500)}`].map(start => `${start} HTTP/1.1\r\n${headers}\r\n`),
+    ...['HEAD\0 /v1', 'GET /v1\0/x', '\0GET /x HTTP/1.1\r\nGET /v1', `GET /v1?${'a&'.repeat(1500)}`].map(start => `${start} HTTP/1.1\r\n${headers}\r\n`),
     `POST /v1 HTTP/1.1\r\n${headers}Transfer-Encoding: chunked\r\n\r\n1\r\na0\r\n\r\n`,
   ];
   for (const request of requests) {
