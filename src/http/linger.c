@@ -19,8 +19,12 @@ enum { LINGER_US = 2000000, READS_A_ROUND = 64 };
 void evd_http_linger(struct evd_http_server *server, int fd) {
     int64_t until_us = evd_clock_monotonic_us(server->options.clock) + LINGER_US;
     pthread_mutex_lock(&server->mutex);
-    bool room = server->lingerer_count < EVD_HTTP_LINGERERS;
-    int copy = room ? fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
+    if (server->lingerer_count == EVD_HTTP_LINGERERS) { /* the oldest has had the most time to read its response */
+        (void)close(server->lingerers[0].fd);
+        server->lingerer_count--;
+        memmove(server->lingerers, server->lingerers + 1, server->lingerer_count * sizeof *server->lingerers);
+    }
+    int copy = fcntl(fd, F_DUPFD_CLOEXEC, 0);
     if (copy >= 0)
         server->lingerers[server->lingerer_count++] = (struct evd_http_lingerer){.fd = copy, .until_us = until_us};
     pthread_mutex_unlock(&server->mutex);

@@ -356,6 +356,23 @@ START_TEST(an_exhausted_arena_is_a_503) {
 }
 END_TEST
 
+START_TEST(a_refusal_can_be_read_after_a_burst_of_others) {
+    static const char junk[1024];
+    open_all();
+    for (unsigned i = 0; i < 100; i++) { /* more than can linger at once */
+        evd_raw_close(&client);
+        evd_raw_open(&client, app.port);
+        ck_assert(evd_raw_say(&client, "POST /now HTTP/1.1\r\nHost: x\r\nContent-Length: 4000000\r\n\r\n"));
+        evd_app_wait(&app, &app.ended_sent, i + 1);
+        evd_app_wait_empty(&app);
+        for (int piece = 0; piece < 4; piece++)
+            ck_assert_msg(evd_raw_send(&client, junk, sizeof junk), "client %u was reset", i + 1);
+        expect(413, NULL);
+    }
+    close_all();
+}
+END_TEST
+
 EVD_TEST_MAIN("http: server", a_request_is_answered_within_the_call_and_the_connection_kept,
               a_request_is_answered_by_another_thread, head_is_answered_like_get_without_the_body,
               options_goes_to_the_application, an_old_client_needs_no_host_and_is_closed_after_its_answer,
@@ -368,4 +385,5 @@ EVD_TEST_MAIN("http: server", a_request_is_answered_within_the_call_and_the_conn
               cookies_are_ignored_until_they_exhaust_the_header_memory,
               a_query_of_many_parameters_is_refused_and_does_not_hang, a_trace_is_continued_in_the_request_id,
               a_response_that_cannot_be_sent_becomes_an_empty_500, pipelined_requests_are_answered_in_order,
-              what_comes_before_a_bad_request_is_answered, an_exhausted_arena_is_a_503)
+              what_comes_before_a_bad_request_is_answered, an_exhausted_arena_is_a_503,
+              a_refusal_can_be_read_after_a_burst_of_others)
