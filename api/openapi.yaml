@@ -7144,9 +7144,9 @@ paths:
       operationId: loadExternalData
       tags:
         - Adoption
-      summary: Load decisions and answers from a spreadsheet
+      summary: Load decisions and answers from a file
       description: |-
-        Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a CSV, TSV or XLSX
+        Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
         file of at most 50 MiB. A row finds its study by `studyId`, or else as an import would match it. A stage that is not
         external is `Refused` with the reason `ownership`.
 
@@ -7180,8 +7180,8 @@ paths:
               minLength: 1
         - name: column
           in: query
-          description: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `ignore`, `decision`, `reason` and
-            `question:ID`. The last three may end in `@` and a member's id."
+          description: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`,
+            `reason` and `question:ID`. The last three may end in `@` and a member's id."
           schema:
             type: array
             maxItems: 50
@@ -7192,7 +7192,7 @@ paths:
               minLength: 1
         - name: member
           in: query
-          description: "`NAME=ID`: the member whom the reviewer column calls by this name."
+          description: "`NAME=ID`: the member whom the file calls by this name."
           schema:
             type: array
             maxItems: 50

@@ -26,9 +26,9 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_load = {
              EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE),
     .summary = "Load another tool's decisions and answers into a stage.",
-    .details = "Reads CSV, TSV or XLSX into an external stage, all or nothing. A row finds its study by studyId, or "
-               "else as an import would "
-               "match it. It runs as a bulk update, so `bulk-update show`, `cancel` and `undo` apply.",
+    .details = "Reads a spreadsheet, or a reference file from a tool such as Rayyan or ASReview, into an external "
+               "stage, all or nothing. A row finds its study by studyId, or else as an import would match it. It runs "
+               "as a bulk update, so `bulk-update show`, `cancel` and `undo` apply.",
     .run = load,
 };
 

@@ -53,6 +53,7 @@ static void clear_slots(struct evd_slot *slots, size_t count, struct evd_arena *
 void evd_builder_begin(struct evd_record_builder *builder) {
     evd_arena_reset(builder->rows);
     clear_slots(builder->slots, EVD_REFERENCE_SLOTS, builder->arena);
+    clear_slots(&builder->notes, 1, builder->arena);
     clear_slots(&builder->exported_labels, 1, builder->arena);
     clear_slots(builder->labels, builder->options->label_count, builder->arena);
 }
@@ -144,7 +145,10 @@ static void add_note(struct evd_record_builder *builder, struct evd_column *colu
         if (evd_text_equal_ignoring_case(head(note, name.size_bytes), name) && is_among(char_at(rest, 0), "_:="))
             append(&builder->labels[i], column, "; ", strip(tail(rest, 1)), EVD_LIMIT_NAME_BYTES);
     }
-    if (consume(&note, EVD_EXACT_NOTE)) add_exact_note(builder, column, note);
+    if (consume(&note, EVD_EXACT_NOTE))
+        add_exact_note(builder, column, note);
+    else
+        append(&builder->notes, column, "\n", note, EVD_REFERENCE_NOTES_BYTES);
 }
 
 void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value) {
@@ -312,9 +316,12 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
         else
             memcpy((char *)&row.study + declared->offset, &value, sizeof value);
     }
+    row.notes = evd_buffer_text(&builder->notes.value);
+    row.has_cut_notes = builder->notes.problem_column != NULL;
     row.labels = EVD_NEW_ARRAY(builder->rows, struct evd_study_label, EVD_LIMIT_STUDY_LABELS);
     for (size_t i = 0; i < builder->options->label_count; i++) {
         struct evd_text value = evd_buffer_text(&builder->labels[i].value);
+        row.has_cut_notes |= builder->labels[i].problem_column != NULL;
         add_warning(builder, &row, &builder->labels[i], EVD_LIMIT_NAME_BYTES);
         if (value.size_bytes > 0)
             row.labels[row.label_count++] =

@@ -31,7 +31,7 @@ struct evd_record_builder {
     struct evd_arena *arena, *rows;
     struct evd_column columns[EVD_LIMIT_IMPORT_COLUMNS];
     size_t column_count;
-    struct evd_slot slots[EVD_REFERENCE_SLOTS], labels[EVD_LIMIT_STUDY_LABELS];
+    struct evd_slot slots[EVD_REFERENCE_SLOTS], labels[EVD_LIMIT_STUDY_LABELS], notes;
     struct evd_slot exported_labels; /* `name=value; name=value`, from our own export */
     bool in_lines;                   /* positions are lines, not rows */
     bool is_exact;                   /* values come from our own export and are not cleaned */

@@ -8,6 +8,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/formats/csv_write.h"
 #include "evidenced/formats/references.h"
+#include "evidenced/formats/screening_notes.h"
 
 #include "expect.h"
 
@@ -82,6 +83,8 @@ static void take_row(struct reading *reading, const struct evd_reference_options
     EXPECT(row->number > before && row->last_number >= row->number);
     reading->told++;
     if (row->result == EVD_REFERENCE_EMPTY) return;
+    struct evd_screening_notes notes;
+    if (evd_screening_notes_parse(row->notes, &notes)) EXPECT(evd_text_is_utf8(notes.reason));
     texts_of(&row->study, texts);
     for (size_t i = 0; i < TEXTS; i++)
         expect_text(texts[i]);

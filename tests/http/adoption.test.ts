@@ -67,10 +67,50 @@ test('a file in which -1 may mean exclude is refused until its values are mapped
   assert.equal((await external.load(['studyId,label_included', ...rows], reviewer, 'dryRun=true')).changed, 2);
   for (const mapping of ['1', '1=perhaps', '=include'])
     await review.admin.refused('Malformed', 'POST', external.loadPath(`coding=${mapping}`), fileOf(file.join('\n')));
+  for (const twice of [['coding=x=include', 'coding=X=exclude'], [`member=Ada=${ada.id}`, `member=ada=${review.admin.id}`]])
+    await review.admin.refused('Malformed', 'POST', external.loadPath(...twice), fileOf(file.join('\n')));
   await external.load(file, reviewer, 'coding=-1=exclude', 'coding=0=undecided', 'coding=1=include');
   await external.adopt();
   const votes = await Promise.all(review.studies.map(study => screening.read(ada, study)));
   assert.deepEqual(votes.map(vote => vote.own?.decision), ['exclude', undefined, 'include']);
+});
+
+const ris = (...records: string[]) => records.map((tags, i) => `TY  - JOUR\nTI  - Study ${i}\nN1  - By,title,included,doi\n${tags}\nER  - \n`);
+const rayyanNotes = ['Cited by 3 | RAYYAN-INCLUSION: {"Ada"=>"Included", "Ben"=>"Excluded"} | RAYYAN-EXCLUSION-REASONS: animal study | RAYYAN-LABELS: rat',
+  'RAYYAN-INCLUSION: {"Cy"=>"Excluded"} | RAYYAN-EXCLUSION-REASONS: animal study | RAYYAN-INCLUSION: {"Ada" => "Maybe", "Ben" => "Excluded"}', 'Cited by 1'];
+
+for (const [format, file] of Object.entries({
+  RIS: ris(...rayyanNotes.map(note => `N1  - ${note}`)),
+  CSV: ['title,notes', ...rayyanNotes.map((note, i) => `Study ${i},"${note.replaceAll('"', '""')}"`)],
+  BibTeX: rayyanNotes.map((note, i) => `@article{k${i}, title={Study ${i}}, note={${note}}}`),
+})) test(`Rayyan's notes in ${format} become each reviewer's votes`, async () => {
+  const { review, screening, external, ada, ben, members } = await setUp();
+  assert.deepEqual((await external.load(file, members[0]!, `reviewer=${ada.id}`)).refusals?.map(refusal => refusal.code), ['unmappedReviewer', 'unmappedReviewer']);
+  await external.load(file, ...members);
+  await external.adopt();
+  const votes = await Promise.all([ada, ben].flatMap(person => review.studies.map(study => screening.read(person, study))));
+  assert.deepEqual(votes.map(({ own }) => [own?.decision, own?.reason].join()), ['include,', ',', ',', 'exclude,animal', 'exclude,', ',']);
+  await verified(review);
+});
+
+test("ASReview's notes and mapped tags become votes", async () => {
+  const { review, screening, external, ada, ben } = await setUp();
+  const file = ris('N1  - ASReview_relevant\nC1  - no', 'N1  - <p>ASReview_irrelevant</p>\nN1  - Why: Animal study', 'N1  - ASReview_not_seen\nC1  - yes');
+  await external.load(file, `reviewer=${ada.id}`, 'column=Why=reason');
+  await external.load(file, `column=C1=decision@${ben.id}`);
+  await external.adopt();
+  const votes = await Promise.all([ada, ben].flatMap(person => review.studies.map(study => screening.read(person, study))));
+  assert.deepEqual(votes.map(({ own }) => [own?.decision, own?.reason].join()), ['include,', 'exclude,animal', ',', 'exclude,', ',', 'include,']);
+});
+
+test('a reference file with missing or damaged decisions is refused', async () => {
+  const { review, external, members } = await setUp();
+  const problem = async (...parameters: string[]) =>
+    JSON.stringify(await review.admin.refused('ValidationFailed', 'POST', external.loadPath(...parameters), fileOf(ris('N1  - Cited by 1').join())));
+  assert.match(await problem(), /The notes hold no decisions/);
+  assert.match(await problem('column=C2=decision'), /No record has this mapped tag/);
+  const file = [...ris('N1  - RAYYAN-INCLUSION: {"Ada"=>"Included", "Be', `N1  - ${'x'.repeat(60000)} ASReview_relevant`), 'TY  - JOUR\nTI  - Study 2'];
+  assert.deepEqual((await external.load(file, ...members)).refusals?.map(refusal => refusal.code), ['notADecision', 'fieldTooLong', 'unterminatedRecord']);
 });
 
 test('answers become sessions, and a conflict blocks Complete until the reviewer chooses', async () => {
@@ -193,7 +233,7 @@ test('a change request cannot put a vote into a completed external stage', async
 test('evidencectl imports, loads and adopts', async () => {
   const { review, external: { stage }, ada } = await setUp(), file = `${daemon.control}.csv`, token = `${daemon.control}.token`;
   writeFileSync(token, review.admin.token, { mode: 0o600 });
-  writeFileSync(file, 'Key;Title;Screener;Vote\nR-7;New;Ada;include\n');
+  writeFileSync(file, 'Key;Title;Screener;Vote\nR-7;New;Ada;-1\n');
   function ctl(words: string): string {
     const { status, stdout, stderr } = spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`,
       `adoption ${words} --project ${review.project} --server ${daemon.api} --token-file ${token}`.split(' '), { encoding: 'utf8' });

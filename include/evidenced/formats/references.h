@@ -53,7 +53,7 @@ struct evd_reference_options {
     struct evd_reference_limits limits;
 };
 
-enum { EVD_REFERENCE_WARNINGS = 8 }; /* per row */
+enum { EVD_REFERENCE_WARNINGS = 8, EVD_REFERENCE_NOTES_BYTES = 60000 }; /* per row */
 
 /* What came of a row. */
 enum evd_reference_result {
@@ -74,6 +74,8 @@ struct evd_reference_row {
     /* Unscreened metadata: what the columns asked for say, as it stands; in the order of the options, none empty. */
     struct evd_study_label *labels;
     size_t label_count;
+    struct evd_text notes; /* one per line; a table has none */
+    bool has_cut_notes;    /* the notes or a label were shortened */
     struct evd_table_refusal refusal;
     struct evd_table_refusal *warnings; /* fields that were left out or shortened */
     size_t warning_count;

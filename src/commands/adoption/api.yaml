@@ -4,9 +4,9 @@ tags:
 operations:
   LoadExternalData:
     tag: Adoption
-    summary: Load decisions and answers from a spreadsheet
+    summary: Load decisions and answers from a file
     description: |
-      Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a CSV, TSV or XLSX
+      Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
       file of at most 50 MiB. A row finds its study by `studyId`, or else as an import would match it. A stage that is not
       external is `Refused` with the reason `ownership`.
     request: "doi,reviewer,decision\n10.1000/182,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,include\n"
@@ -35,8 +35,8 @@ operations:
     response: {items: [{externalId: "#412", studyId: *study, stageId: *stage}], next: null}
 
 queries:
-  column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `ignore`, `decision`, `reason` and `question:ID`. The last three may end in `@` and a member's id."
-  member: "`NAME=ID`: the member whom the reviewer column calls by this name."
+  column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason` and `question:ID`. The last three may end in `@` and a member's id."
+  member: "`NAME=ID`: the member whom the file calls by this name."
   coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
   reviewer: The member whose work a row holds when it names no reviewer.
   externalId: Only this id, exactly as it was loaded.

@@ -3,7 +3,7 @@
 #include "commands/import/import_file.h"
 #include "evidenced/domain/cell.h"
 
-enum { MAPPINGS = 50 };
+enum { MAPPINGS = EVD_LIMIT_STUDY_LABELS }; /* mapped tags are read as labels */
 
 const struct evd_parameter evd_parameter_load_column = {.name = "column", .max = 600, .max_count = MAPPINGS};
 const struct evd_parameter evd_parameter_load_member = {.name = "member", .max = 600, .max_count = MAPPINGS};
@@ -18,6 +18,7 @@ static const struct {
     [EVD_LOAD_REVIEWER] = {"reviewer", "reviewer;reviewerId;reviewer id;reviewer_id;reviewer name;screener"},
     [EVD_LOAD_DECISION] = {"decision", "decision;screening decision;included;label_included"},
     [EVD_LOAD_REASON] = {"reason", "reason;exclusion reason;exclusion_reason;reason for exclusion"},
+    [EVD_LOAD_NOTES] = {"notes", ""},
     [EVD_LOAD_EXTERNAL_ID] = {"externalId", "externalId;external id;external_id;Covidence #;record_id"},
 };
 
@@ -47,6 +48,15 @@ static struct evd_load_column parse_mapping(struct evd_text text) {
     return column;
 }
 
+/* The value of the first KEY=VALUE with this key. Without one the result has no bytes. */
+static struct evd_text look_up(struct evd_argument mappings, struct evd_text key) {
+    for (size_t i = 0; i < mappings.count; i++) {
+        struct evd_text name = mappings.texts[i], value = take_suffix(&name, '=');
+        if (evd_text_equal_ignoring_case(name, key)) return value;
+    }
+    return (struct evd_text){0};
+}
+
 struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
     struct evd_argument codings = evd_call_argument(call, &evd_parameter_load_coding);
     struct evd_argument columns = evd_call_argument(call, &evd_parameter_load_column);
@@ -55,25 +65,27 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
         if (parse_mapping(columns.texts[i]).name.size_bytes == 0)
             return (struct evd_outcome){
                 .code = EVD_MALFORMED,
-                .detail =
-                    EVD_TEXT("`column` must be COLUMN=TARGET. The targets are studyId, externalId, reviewer, ignore, "
-                             "decision, reason and question:ID. The last three may end in @ and a member's id."),
+                .detail = EVD_TEXT(
+                    "`column` must be COLUMN=TARGET. The targets are studyId, externalId, reviewer, notes, ignore, "
+                    "decision, reason and question:ID. The last three may end in @ and a member's id."),
                 .members = EVD_TEXT("\"parameter\":\"column\"")};
     for (size_t i = 0; i < members.count; i++) {
-        struct evd_text name = members.texts[i];
+        struct evd_text name = members.texts[i], member = take_suffix(&name, '=');
         evd_uuid id;
-        if (!evd_uuid_parse(take_suffix(&name, '='), &id))
+        if (!evd_uuid_parse(member, &id) || !evd_text_equal_ignoring_case(look_up(members, name), member))
             return (struct evd_outcome){.code = EVD_MALFORMED,
-                                        .detail = EVD_TEXT("`member` must be NAME=ID, with a member's id."),
+                                        .detail =
+                                            EVD_TEXT("`member` must be NAME=ID, with one member's id for each name."),
                                         .members = EVD_TEXT("\"parameter\":\"member\"")};
     }
     for (size_t i = 0; i < codings.count; i++) {
-        struct evd_text value = codings.texts[i];
-        if (!evd_cell_is(take_suffix(&value, '='), "include;exclude;undecided") || value.size_bytes == 0)
-            return (struct evd_outcome){
-                .code = EVD_MALFORMED,
-                .detail = EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude or VALUE=undecided."),
-                .members = EVD_TEXT("\"parameter\":\"coding\"")};
+        struct evd_text value = codings.texts[i], word = take_suffix(&value, '=');
+        if (!evd_cell_is(word, "include;exclude;undecided") || value.size_bytes == 0 ||
+            !evd_text_equal_ignoring_case(look_up(codings, value), word))
+            return (struct evd_outcome){.code = EVD_MALFORMED,
+                                        .detail = EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude or "
+                                                           "VALUE=undecided, with one meaning for each value."),
+                                        .members = EVD_TEXT("\"parameter\":\"coding\"")};
     }
     return evd_ok();
 }
@@ -111,6 +123,28 @@ struct evd_load_column evd_load_column_of(const struct evd_call *call, const str
     return column;
 }
 
+struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call) {
+    struct evd_argument mappings = evd_call_argument(call, &evd_parameter_load_column);
+    struct evd_load_column *items = EVD_NEW_ARRAY(call->arena, struct evd_load_column, mappings.count + 1);
+    for (size_t i = 0; i < mappings.count; i++)
+        items[i] = evd_load_column_of(call, NULL, parse_mapping(mappings.texts[i]).name);
+    items[mappings.count].name = EVD_TEXT("notes");
+    return (struct evd_load_columns){items, mappings.count + 1};
+}
+
+void evd_load_columns_use_notes(const struct evd_call *call, struct evd_load_columns columns) {
+    struct evd_argument mappings = evd_call_argument(call, &evd_parameter_load_column);
+    struct evd_load_column *notes = NULL;
+    for (size_t i = 0; i < columns.count; i++) {
+        struct evd_load_column *column = &columns.items[i];
+        if (column->target == EVD_LOAD_DECISION || column->target == EVD_LOAD_NOTES ||
+            column->target == EVD_LOAD_QUESTION)
+            return;
+        if (evd_cell_is(column->name, "notes") && look_up(mappings, column->name).bytes == NULL) notes = column;
+    }
+    if (notes != NULL) notes->target = EVD_LOAD_NOTES;
+}
+
 size_t evd_load_column_find(struct evd_load_columns columns, enum evd_load_target target, evd_uuid reviewer) {
     size_t at = 0;
     while (at < columns.count &&
@@ -146,7 +180,7 @@ struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct ev
         if (column->target == EVD_LOAD_QUESTION &&
             (form == NULL || evd_definition_question(form, column->question) == NULL))
             return refuse(call, column->name, "is mapped to a question that the stage's published form does not have.");
-        has_data |= column->target == EVD_LOAD_DECISION || column->target >= EVD_LOAD_EXTERNAL_ID;
+        has_data |= column->target == EVD_LOAD_DECISION || column->target >= EVD_LOAD_NOTES;
     }
     if (has_data) return evd_ok();
     struct evd_table_refusal refusal = {
@@ -156,24 +190,17 @@ struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct ev
 }
 
 evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell) {
-    struct evd_argument members = evd_call_argument(call, &evd_parameter_load_member);
-    struct evd_text id = cell;
+    struct evd_text id = look_up(evd_call_argument(call, &evd_parameter_load_member), cell);
     evd_uuid reviewer;
     if (cell.size_bytes == 0) return evd_call_argument(call, &evd_parameter_load_reviewer).id;
-    for (size_t i = 0; i < members.count; i++) {
-        struct evd_text name = members.texts[i], mapped = take_suffix(&name, '=');
-        if (evd_text_equal_ignoring_case(name, cell)) id = mapped;
-    }
-    return evd_uuid_parse(id, &reviewer) ? reviewer : evd_uuid_nil();
+    return evd_uuid_parse(id.bytes != NULL ? id : cell, &reviewer) ? reviewer : evd_uuid_nil();
 }
 
 struct evd_text evd_load_decision(const struct evd_call *call, const struct evd_load_column *column,
                                   struct evd_text cell) {
     struct evd_argument codings = evd_call_argument(call, &evd_parameter_load_coding);
-    for (size_t i = 0; i < codings.count; i++) {
-        struct evd_text value = codings.texts[i], word = take_suffix(&value, '=');
-        if (evd_text_equal_ignoring_case(value, cell)) return word;
-    }
+    struct evd_text word = look_up(codings, cell);
+    if (word.bytes != NULL) return word;
     if (codings.count > 0) return cell; /* where -1 means exclude, 0 does not */
     if (evd_cell_is(cell, "1;1.0")) return EVD_TEXT("include");
     if (evd_cell_is(cell, "0;0.0")) return EVD_TEXT("exclude");

@@ -14,6 +14,7 @@ enum evd_load_target {
     EVD_LOAD_REVIEWER,
     EVD_LOAD_DECISION,
     EVD_LOAD_REASON,
+    EVD_LOAD_NOTES,
     EVD_LOAD_EXTERNAL_ID,
     EVD_LOAD_QUESTION
 };
@@ -35,6 +36,12 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call);
 /** The meaning of a column. `form` may be NULL. The result lives as long as the call and the name. */
 struct evd_load_column evd_load_column_of(const struct evd_call *call, const struct evd_definition *form,
                                           struct evd_text name);
+
+/** The columns of a file that is not a table: the mapped tags, then the notes. */
+struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call);
+
+/** If no column holds decisions or answers, look for decisions in the one named Notes. */
+void evd_load_columns_use_notes(const struct evd_call *call, struct evd_load_columns columns);
 
 /** The position of the first column with this target and reviewer, or `count`. */
 size_t evd_load_column_find(struct evd_load_columns columns, enum evd_load_target target, evd_uuid reviewer);

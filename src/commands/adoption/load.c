@@ -1,73 +1,20 @@
 /*
- * LoadExternalData: a bulk update whose rows come from another tool's spreadsheet.
+ * LoadExternalData: a bulk update whose rows come from another tool's spreadsheet or reference file.
  *
  * Without a studyId column the import's reader reads the same rows too, so each finds the study that importing it
  * would.
  */
-#include "commands/adoption/adoption.h"
-#include "commands/adoption/columns.h"
-#include "commands/bulk/file.h"
-#include "commands/import/import_file.h"
+#include "commands/adoption/source.h"
 #include "evidenced/domain/cell.h"
+#include "evidenced/formats/screening_notes.h"
 #include "evidenced/read/operation.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 
-struct load {
-    struct evd_bulk_file file; /* first: the upload's hooks see only this */
-    struct evd_load_columns columns;
-    struct evd_import_file references;
-    struct evd_external_value *values; /* of the current row */
-    evd_uuid form_version;             /* the same for all parts */
-    /* Of the current attempt. */
-    const struct evd_stage_rules *rules;
-    const struct evd_definition *form;
-};
-
-static bool is_known(const void *context, struct evd_text name) {
-    const struct evd_call *call = context;
-    const struct load *load = call->parts.state;
-    return evd_cell_is(name, "title;doi;pmid;customId") ||
-           evd_load_column_of(call, load->form, name).target != EVD_LOAD_IGNORE;
-}
-
-static bool identifies_study(const struct load *load, struct evd_text name) {
-    if (load->references.reader == NULL) return false;
-    struct evd_reference_summary summary = evd_references_summary(load->references.reader);
-    for (size_t i = 0; i < summary.column_count; i++)
-        if (summary.columns[i].field.size_bytes > 0 && evd_text_equal(summary.columns[i].column, name)) return true;
-    return false;
-}
-
-static void read_header(struct evd_call *call, struct evd_bulk_file *file) {
-    struct load *load = call->parts.state;
-    const struct evd_table_header *header = evd_table_header(file->table);
-    struct evd_table_refusal refusal;
-    load->values = EVD_NEW_ARRAY(call->arena, struct evd_external_value, EVD_EXTERNAL_VALUES);
-    load->columns =
-        (struct evd_load_columns){EVD_NEW_ARRAY(call->arena, struct evd_load_column, header->count), header->count};
-    for (size_t i = 0; i < header->count; i++)
-        load->columns.items[i] = evd_load_column_of(call, load->form, header->names[i]);
-    file->refusal = evd_load_columns_check(call, load->form, load->columns);
-    if (file->refusal.code != EVD_OK) return;
-    load->references.options.delimiter = header->delimiter;
-    load->references.options.sheet = header->sheet;
-    if (evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil()) == header->count &&
-        !evd_references_open(call->body, &load->references.options, &call->parts.arenas[EVD_BULK_READER_ARENA],
-                             &call->parts.arenas[EVD_BULK_ROW_ARENA], &load->references.reader, &refusal))
-        file->refusal = evd_file_refusal(call, &refusal);
-    struct evd_texts *ignored = &file->report.ignored_columns;
-    ignored->items = EVD_NEW_ARRAY(call->arena, struct evd_text, header->count);
-    for (size_t i = 0; i < header->count; i++)
-        if (load->columns.items[i].target == EVD_LOAD_IGNORE && header->names[i].size_bytes > 0 &&
-            !identifies_study(load, header->names[i]))
-            ignored->items[ignored->count++] = header->names[i];
-}
-
 /* One row while it is parsed. */
 struct parser {
     struct evd_call *call;
-    struct load *load;
+    struct evd_load *load;
     struct evd_arena *arena;
     const struct evd_table_row *source;
     struct evd_bulk_row *row;
@@ -87,29 +34,36 @@ static struct evd_bulk_problem *reject(const struct parser *parser, size_t at, e
     return problem;
 }
 
-static struct evd_text copy_cell(const struct parser *parser, size_t at, size_t max_bytes) {
-    struct evd_text text = cell_at(parser, at);
+static struct evd_text copy_text(const struct parser *parser, size_t at, struct evd_text text, size_t max_bytes) {
     if (text.size_bytes > max_bytes)
         reject(parser, at, EVD_ERROR_FIELD_TOO_LONG)->message =
             evd_text_print(parser->arena, "The limit for this cell is %zu bytes.", max_bytes);
     return evd_text_copy(parser->arena, evd_text_cut(text, max_bytes));
 }
 
-static evd_uuid reviewer_of(const struct parser *parser, size_t column) {
-    evd_uuid reviewer = parser->load->columns.items[column].reviewer;
-    if (!evd_uuid_is_nil(reviewer)) return reviewer;
-    size_t at = evd_load_column_find(parser->load->columns, EVD_LOAD_REVIEWER, reviewer);
-    reviewer = evd_load_reviewer(parser->call, cell_at(parser, at));
+static evd_uuid reviewer_named(const struct parser *parser, size_t at, struct evd_text name) {
+    evd_uuid reviewer = evd_load_reviewer(parser->call, name);
     if (evd_uuid_is_nil(reviewer)) (void)reject(parser, at, EVD_ERROR_UNMAPPED_REVIEWER);
     return reviewer;
 }
 
-static void parse_decision(const struct parser *parser, size_t at) {
+static evd_uuid reviewer_of(const struct parser *parser, size_t column) {
+    evd_uuid reviewer = parser->load->columns.items[column].reviewer;
+    if (!evd_uuid_is_nil(reviewer)) return reviewer;
+    size_t at = evd_load_column_find(parser->load->columns, EVD_LOAD_REVIEWER, reviewer);
+    return reviewer_named(parser, at, cell_at(parser, at));
+}
+
+/* Without a reviewer or reason of its own, the vote takes the row's. */
+static void parse_decision(const struct parser *parser, size_t at, struct evd_noted_vote vote,
+                           struct evd_text noted_reason) {
     struct evd_load_columns columns = parser->load->columns;
     struct evd_study_patch *patch = parser->row->patch;
-    struct evd_text word = evd_load_decision(parser->call, &columns.items[at], cell_at(parser, at));
+    struct evd_text word = evd_load_decision(parser->call, &columns.items[at], vote.decision);
     if (evd_cell_is(word, "maybe;unsure;undecided;NA;N/A;NaN;NULL")) return;
-    struct evd_external_decision decision = {.stage = parser->call->ids.stage, .reviewer = reviewer_of(parser, at)};
+    struct evd_external_decision decision = {.stage = parser->call->ids.stage};
+    decision.reviewer =
+        vote.reviewer.size_bytes > 0 ? reviewer_named(parser, at, vote.reviewer) : reviewer_of(parser, at);
     if (evd_cell_is(word, "include;included;relevant;yes;y;true"))
         decision.verdict = evd_name_of(EVD_VERDICT_INCLUDE);
     else if (evd_cell_is(word, "exclude;excluded;irrelevant;no;n;false"))
@@ -120,11 +74,24 @@ static void parse_decision(const struct parser *parser, size_t at) {
     size_t reason = evd_load_column_find(columns, EVD_LOAD_REASON, columns.items[at].reviewer);
     if (reason == columns.count && decision.verdict.value == EVD_VERDICT_EXCLUDE)
         reason = evd_load_column_find(columns, EVD_LOAD_REASON, evd_uuid_nil());
-    if (cell_at(parser, reason).size_bytes > 0) decision.reason = copy_cell(parser, reason, EVD_LIMIT_NAME_BYTES);
+    if (noted_reason.size_bytes > 0 && decision.verdict.value == EVD_VERDICT_EXCLUDE)
+        decision.reason = copy_text(parser, at, noted_reason, EVD_LIMIT_NAME_BYTES);
+    else if (cell_at(parser, reason).size_bytes > 0)
+        decision.reason = copy_text(parser, reason, cell_at(parser, reason), EVD_LIMIT_NAME_BYTES);
     for (size_t i = 0; i < patch->decisions.count; i++)
         if (evd_uuid_equal(patch->decisions.items[i].reviewer, decision.reviewer))
             (void)reject(parser, at, EVD_ERROR_EXISTING_DECISION);
     EVD_LIST_PUT(parser->arena, patch->decisions, NULL, &decision);
+}
+
+static void parse_notes(const struct parser *parser, size_t at) {
+    struct evd_screening_notes notes;
+    if (!evd_screening_notes_parse(cell_at(parser, at), &notes))
+        reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
+            evd_text_print(parser->arena, "The list after RAYYAN-INCLUSION is damaged, or has more than %d votes.",
+                           EVD_LIMIT_SUMMARY_MEMBERS);
+    for (size_t i = 0; i < notes.count && parser->row->problem == NULL; i++)
+        parse_decision(parser, at, notes.votes[i], notes.reason);
 }
 
 static void add_value(const struct parser *parser, size_t at, evd_uuid reviewer, const struct evd_answer *answer) {
@@ -136,7 +103,8 @@ static void add_value(const struct parser *parser, size_t at, evd_uuid reviewer,
 }
 
 static void parse_external_id(const struct parser *parser, size_t at) {
-    struct evd_answer_value value = {.kind = EVD_ANSWER_TEXT, .text = copy_cell(parser, at, EVD_LIMIT_NAME_BYTES)};
+    struct evd_answer_value value = {.kind = EVD_ANSWER_TEXT,
+                                     .text = copy_text(parser, at, cell_at(parser, at), EVD_LIMIT_NAME_BYTES)};
     if (parser->source->cells[at].lost_digits) (void)reject(parser, at, EVD_ERROR_LOST_DIGITS);
     if (evd_cell_is(value.text, "<clear>")) value.kind = EVD_ANSWER_NONE;
     add_value(parser, at, evd_uuid_nil(), &(struct evd_answer){.question = EVD_TEXT("externalId"), .value = &value});
@@ -155,7 +123,7 @@ static void parse_answers(const struct parser *parser, size_t first) {
             continue;
         positions[cells.count] = at;
         items[cells.count++] = (struct evd_cell){evd_definition_question(cells.definition, columns.items[at].question),
-                                                 copy_cell(parser, at, EVD_ANSWER_TEXT_BYTES)};
+                                                 copy_text(parser, at, cell_at(parser, at), EVD_ANSWER_TEXT_BYTES)};
     }
     evd_errors_init(&errors, parser->arena);
     for (size_t i = 0; i < cells.count && parser->row->problem == NULL; i++) {
@@ -192,21 +160,32 @@ static void find_reference(const struct parser *parser) {
 }
 
 static bool read_row(struct evd_call *call, const struct evd_table_row *source, struct evd_bulk_row *row) {
-    struct load *load = call->parts.state;
+    struct evd_load *load = call->parts.state;
     const struct parser parser = {call, load, &call->parts.arenas[EVD_BULK_CHUNK_ARENA], source, row};
     struct evd_study_patch *patch = row->patch;
+    const struct evd_reference_row *record = &load->references.row;
+    if (load->file.table == NULL && record->has_cut_notes)
+        reject(&parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG)->message =
+            evd_text_print(parser.arena, "The limits are %d bytes for a record's notes and %d for a mapped tag.",
+                           EVD_REFERENCE_NOTES_BYTES, EVD_LIMIT_NAME_BYTES);
+    /* A damaged record may have lost its decisions. */
+    if (load->file.table == NULL && record->result == EVD_REFERENCE_REFUSED &&
+        record->refusal.code != EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER)
+        (void)reject(&parser, SIZE_MAX, record->refusal.code);
     for (size_t at = 0; at < load->columns.count; at++) {
         const struct evd_load_column *column = &load->columns.items[at];
         if (column->target == EVD_LOAD_QUESTION &&
             evd_load_column_find(load->columns, column->target, column->reviewer) == at)
             parse_answers(&parser, at);
         if (cell_at(&parser, at).size_bytes == 0) continue;
-        if (column->target == EVD_LOAD_DECISION) parse_decision(&parser, at);
+        if (column->target == EVD_LOAD_DECISION)
+            parse_decision(&parser, at, (struct evd_noted_vote){.decision = cell_at(&parser, at)}, EVD_TEXT(""));
+        if (column->target == EVD_LOAD_NOTES) parse_notes(&parser, at);
         if (column->target == EVD_LOAD_EXTERNAL_ID) parse_external_id(&parser, at);
     }
     if (row->problem == NULL && patch->decisions.count + patch->external.count == 0) return false;
     size_t key = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil());
-    if (load->references.reader != NULL)
+    if (key == load->columns.count)
         find_reference(&parser);
     else if (!evd_uuid_parse(cell_at(&parser, key), &row->study))
         (void)reject(&parser, key, EVD_ERROR_NOT_A_UUID);
@@ -220,17 +199,20 @@ static struct evd_outcome load_parse(struct evd_call *call) {
     static const struct evd_bulk_layout layout = {.writer = EVD_WRITER_LOAD,
                                                   .needs = "The file needs a column that identifies the study, such as "
                                                            "studyId, doi or title, and one with decisions or answers.",
-                                                  .is_known = is_known,
-                                                  .read_header = read_header,
+                                                  .is_known = evd_load_is_known,
+                                                  .read_header = evd_load_read_header,
+                                                  .reopen = evd_load_reopen,
+                                                  .next = evd_load_next,
                                                   .read_row = read_row};
-    struct load *load = call->parts.state = EVD_NEW(call->arena, struct load);
+    struct evd_load *load = call->parts.state = EVD_NEW(call->arena, struct evd_load);
     load->file.layout = &layout;
+    load->values = EVD_NEW_ARRAY(call->arena, struct evd_external_value, EVD_EXTERNAL_VALUES);
     struct evd_outcome outcome = evd_import_file_init(call, &load->references);
     return outcome.code != EVD_OK ? outcome : evd_load_parameters_check(call);
 }
 
 static void load_read(struct evd_call *call) {
-    struct load *load = call->parts.state;
+    struct evd_load *load = call->parts.state;
     evd_bulk_upload_read(call);
     load->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     load->form = NULL;
@@ -241,7 +223,7 @@ static void load_read(struct evd_call *call) {
 }
 
 static struct evd_outcome load_refuse(struct evd_call *call) {
-    const struct load *load = call->parts.state;
+    const struct evd_load *load = call->parts.state;
     struct evd_outcome outcome = evd_adoption_refuse_stage(load->rules);
     if (outcome.code != EVD_OK) return outcome;
     if (load->form != NULL && !evd_definition_is_renderable(load->form))

@@ -96,6 +96,7 @@ static void open_file(struct evd_call *call, struct evd_bulk_file *file) {
         file->layout->read_header(call, file);
     else
         refuse_file(call, file, refusal);
+    if (file->layout->reopen != NULL) file->layout->reopen(call, file);
 }
 
 /* One row while it is parsed. */
@@ -230,7 +231,8 @@ void evd_bulk_file_advance(struct evd_call *call, struct evd_bulk_file *file) {
          i++) {
         struct evd_table_row row;
         struct evd_table_refusal refusal;
-        enum evd_table_next next = evd_table_next(file->table, &row, &refusal);
+        enum evd_table_next next = file->layout->next != NULL ? file->layout->next(file, &row, &refusal)
+                                                              : evd_table_next(file->table, &row, &refusal);
         file->is_at_end = next == EVD_TABLE_END;
         if (next == EVD_TABLE_REFUSED) refuse_file(call, file, refusal);
         if (next == EVD_TABLE_ROW && row.skipped == NULL) add_row(call, file, &row);

@@ -17,6 +17,11 @@ struct evd_bulk_layout {
     const char *needs; /* the message for a file without usable columns */
     bool (*is_known)(const void *call, struct evd_text name);
     void (*read_header)(struct evd_call *call, struct evd_bulk_file *file);
+    /* Optional, for files that may not be tables: `reopen` follows the attempt to read a header, and `next` replaces
+     * evd_table_next. */
+    void (*reopen)(struct evd_call *call, struct evd_bulk_file *file);
+    enum evd_table_next (*next)(struct evd_bulk_file *file, struct evd_table_row *row,
+                                struct evd_table_refusal *refusal);
     /* Fills in the row from the chunk arena and adds to `staged_bytes`. False leaves the row out. */
     bool (*read_row)(struct evd_call *call, const struct evd_table_row *source, struct evd_bulk_row *row);
 };

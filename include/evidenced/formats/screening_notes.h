@@ -1,0 +1,21 @@
+/* The decisions that Rayyan and ASReview write into the notes of an exported reference. */
+#ifndef EVIDENCED_FORMATS_SCREENING_NOTES_H
+#define EVIDENCED_FORMATS_SCREENING_NOTES_H
+
+#include "evidenced/base/limits.h"
+#include "evidenced/base/text.h"
+
+struct evd_noted_vote {
+    struct evd_text reviewer, decision; /* as written; ASReview names no reviewer */
+};
+
+struct evd_screening_notes {
+    struct evd_noted_vote votes[EVD_LIMIT_SUMMARY_MEMBERS];
+    size_t count;
+    struct evd_text reason; /* for all exclusions */
+};
+
+/** The result borrows `text`. False if a list of votes is malformed or too long. */
+bool evd_screening_notes_parse(struct evd_text text, struct evd_screening_notes *notes);
+
+#endif
