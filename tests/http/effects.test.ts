@@ -11,6 +11,7 @@ import { Stream } from './support/events.js';
 import { ctl } from './support/locks.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
+import { stop } from './support/upgrade.js';
 
 let daemon: Daemon;
 before(async () => { daemon = await Daemon.start({ 'event-interval-ms': '100' }); });
@@ -28,8 +29,7 @@ async function team(at = daemon) {
 
 /** Not by SIGKILL: a later revocation would wait until the peer's registration expires. */
 async function stopPeer(peer: Daemon) {
-  peer.signal('SIGTERM');
-  await peer.ended();
+  await stop(peer);
   await peer.done();
 }
 

@@ -250,6 +250,9 @@ struct bench_asker bench_http_asker(struct bench_process *process);
 /** POST a CSV as the administrator under a fresh key, and wait for what comes of it; *ret_answer as above. */
 void bench_http_send_file(struct bench_process *process, const char *path, struct evd_text csv, char **ret_answer);
 
+/** Polls an operation, starting from `response`, which it takes. Returns the last response, which must be a success. */
+char *bench_await_operation(struct bench_asker asker, const char *project, char *response);
+
 /* Fleets. */
 
 struct bench_connection;

@@ -90,22 +90,6 @@ static double run_baseline(const struct bulk *bulk) {
     return rate_since(bulk, begun_ns);
 }
 
-/* A large update outlasts its request. */
-static void await_operation(struct bulk *bulk, char **response) {
-    enum { POLL_US = 20000 };
-    struct bench_asker http = bench_http_asker(bulk->process);
-    json_t *operation = json_loads(*response, 0, NULL);
-    const char *path = evd_text_print(&bulk->arena, "/v1/projects/%s/operations/%s", bulk->project.project,
-                                      json_string_value(json_object_get(operation, "id")))
-                           .bytes;
-    json_decref(operation);
-    while (strstr(*response, "\"running\"") != NULL) {
-        free(*response);
-        (void)usleep(POLL_US);
-        http.ask(http.self, 0, path, NULL, NULL, response);
-    }
-}
-
 static double run_update(struct bulk *bulk) {
     struct evd_buffer csv;
     char id[BENCH_TEXT_BYTES], *response;
@@ -120,9 +104,8 @@ static double run_update(struct bulk *bulk) {
     bench_http_send_file(bulk->process,
                          evd_text_print(&bulk->arena, "/v1/projects/%s/bulk-updates", bulk->project.project).bytes,
                          evd_buffer_text(&csv), &response);
-    await_operation(bulk, &response);
-    if (strstr(response, "\"succeeded\"") == NULL ||
-        strstr(response, evd_text_print(&bulk->arena, "\"applied\":%zu,", bulk->count).bytes) == NULL)
+    response = bench_await_operation(bench_http_asker(bulk->process), bulk->project.project, response);
+    if (strstr(response, evd_text_print(&bulk->arena, "\"applied\":%zu,", bulk->count).bytes) == NULL)
         bench_fail("the bulk update did not finish: %s", response);
     free(response);
     return rate_since(bulk, begun_ns);

@@ -17,7 +17,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { DEFAULT_RECORDS = 100000, POLL_US = 20000, TITLE_WORDS = 10 };
+enum { DEFAULT_RECORDS = 100000, TITLE_WORDS = 10 };
 
 struct search {
     struct bench_process *process;
@@ -55,14 +55,7 @@ static json_t *list_all(const struct search *search, const char *resource) {
 
 /* Takes the operation. */
 static void finish(const struct search *search, json_t *operation) {
-    char resource[BENCH_PATH_BYTES];
-    (void)snprintf(resource, sizeof resource, "operations/%s", text_in(operation, "id"));
-    while (strcmp(text_in(operation, "status"), "running") == 0) {
-        json_decref(operation);
-        (void)usleep(POLL_US);
-        operation = request(search, resource, NULL);
-    }
-    if (strcmp(text_in(operation, "status"), "succeeded") != 0) bench_fail("%s", json_dumps(operation, 0));
+    free(bench_await_operation(bench_http_asker(search->process), search->project.project, json_dumps(operation, 0)));
     json_decref(operation);
 }
 

@@ -3,8 +3,10 @@
  */
 #include "connection.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static void ask_once(const struct bench_process *process, unsigned who, const struct bench_request *request,
                      char **ret_answer) {
@@ -36,4 +38,20 @@ void bench_http_send_file(struct bench_process *process, const char *path, struc
 
 struct bench_asker bench_http_asker(struct bench_process *process) {
     return (struct bench_asker){.self = process, .ask = ask};
+}
+
+char *bench_await_operation(struct bench_asker asker, const char *project, char *response) {
+    enum { POLL_US = 20000 }; /* spinning would take a core from the daemon */
+    char path[BENCH_PATH_BYTES];
+    json_t *started = json_loads(response, 0, NULL), *id = json_object_get(started, "operationId");
+    (void)snprintf(path, sizeof path, "/v1/projects/%s/operations/%s", project,
+                   json_string_value(id != NULL ? id : json_object_get(started, "id")));
+    for (bool is_receipt = id != NULL; is_receipt || strstr(response, "\"running\"") != NULL; is_receipt = false) {
+        free(response);
+        (void)usleep(POLL_US);
+        asker.ask(asker.self, 0, path, NULL, NULL, &response);
+    }
+    json_decref(started);
+    if (strstr(response, "\"succeeded\"") == NULL) bench_fail("an operation failed: %s", response);
+    return response;
 }

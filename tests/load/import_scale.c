@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { DEFAULT_ROWS = 250000, REVIEWERS = 10, SAVES_PER_SECOND = 200, POLL_US = 20000 };
+enum { DEFAULT_ROWS = 250000, REVIEWERS = 10, SAVES_PER_SECOND = 200 };
 
 struct import {
     struct bench_process *process;
@@ -32,12 +32,7 @@ static void *run_import(void *self) {
     int64_t begun_ns = bench_now_ns();
     (void)snprintf(path, sizeof path, "/v1/projects/%s/imports", import->project.project);
     bench_http_send_file(import->process, path, import->csv, &response);
-    (void)snprintf(path, sizeof path, "/v1/projects/%s/operations", import->project.project);
-    while (strstr(response, "\"running\"") != NULL) {
-        free(response);
-        (void)usleep(POLL_US);
-        http.ask(http.self, 0, path, NULL, NULL, &response);
-    }
+    response = bench_await_operation(http, import->project.project, response);
     import->row_us = (double)(bench_now_ns() - begun_ns) / 1000 / import->rows;
     (void)snprintf(expected, sizeof expected, "\"added\":%u,", import->rows);
     if (strstr(response, expected) == NULL) bench_fail("the import failed: %s", response);

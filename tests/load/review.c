@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { SMALL = 1000, LARGE = 100000, CLIENTS = 32, VOTERS = 10, PUBLICATIONS = 5, POLL_US = 50000 };
+enum { SMALL = 1000, LARGE = 100000, CLIENTS = 32, VOTERS = 10, PUBLICATIONS = 5 };
 
 static const char vote[] = "{\"profileVersion\":1,\"decision\":\"include\"}";
 
@@ -281,20 +281,16 @@ static json_t *base_of_form(const struct project *project) {
 
 /* The duration of the request. The sweep that follows is awaited, untimed. */
 static double publish_ms(const struct project *project, unsigned edition) {
-    char operation[BENCH_TEXT_BYTES], status[BENCH_TEXT_BYTES];
     json_t *body = base_of_form(project);
     json_object_set_new(body, "questions", questions(edition));
     json_decref(request(project, "forms", project->form, "/draft", body));
     body = base_of_form(project);
     json_object_set_new(body, "policy", json_pack("{s:s}", "completed", "keepCounted"));
     int64_t begun_ns = bench_now_ns();
-    copy_text(request(project, "forms", project->form, "/publications", body), "operationId", operation);
+    json_t *receipt = request(project, "forms", project->form, "/publications", body);
     double duration_ms = (double)(bench_now_ns() - begun_ns) / 1e6;
-    do {
-        (void)usleep(POLL_US);
-        copy_text(request(project, "operations", operation, "", NULL), "status", status);
-    } while (strcmp(status, "running") == 0);
-    if (strcmp(status, "succeeded") != 0) bench_fail("a publication ended as %s", status);
+    free(bench_await_operation(project->asker, strrchr(project->path, '/') + 1, json_dumps(receipt, 0)));
+    json_decref(receipt);
     return duration_ms;
 }
 
