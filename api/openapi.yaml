@@ -6304,6 +6304,7 @@ paths:
           description: |-
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
@@ -6320,6 +6321,7 @@ paths:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -6330,6 +6332,7 @@ paths:
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -6350,6 +6353,7 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Locked
+        - Fenced
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -19549,7 +19553,7 @@ paths:
         - Stages
       summary: List the fences
       description: |-
-        The forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
+        The project, forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
 
         Needs the role `admin`.
       parameters:
@@ -23793,6 +23797,22 @@ components:
             format: uuid
           description: The outcome's `inputs` as the adjudicator saw them.
       additionalProperties: false
+    AdmittingSettings:
+      type: object
+      description: The stage settings under which a reviewer got a slot.
+      required:
+        - stageId
+        - settingsVersion
+      properties:
+        stageId:
+          type: string
+          format: uuid
+          description: The stage that the reviewer came through.
+        settingsVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version that was in force then.
     AdoptionProblem:
       type: object
       description: Why a study prevents an adoption.
@@ -30550,6 +30570,9 @@ components:
           format: int64
           minimum: 1
           description: Which version of the session, counted from 1.
+        admittedUnder:
+          $ref: "#/components/schemas/AdmittingSettings"
+          description: Absent for adopted work, and for work begun in release 0.1.0.
     MemberEntryViewOrNull:
       type:
         - object
@@ -30576,6 +30599,9 @@ components:
           format: int64
           minimum: 1
           description: Which version of the session, counted from 1.
+        admittedUnder:
+          $ref: "#/components/schemas/AdmittingSettings"
+          description: Absent for adopted work, and for work begun in release 0.1.0.
     MemberPage:
       type: object
       description: One page of members.

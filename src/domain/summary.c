@@ -12,7 +12,8 @@ static struct evd_summary_member member_of(const struct evd_form *form, const st
                                        .state = session->state,
                                        .standing = evd_name_of(standing),
                                        .version_seq = session->version_seq,
-                                       .route_stage = session->route_stage};
+                                       .route_stage = session->route_stage,
+                                       .admitted_under = session->admitted_under};
 }
 
 static void count_member(struct evd_form_summary *entry, const struct evd_summary_member *member) {

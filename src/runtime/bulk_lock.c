@@ -25,8 +25,15 @@ struct evd_outcome evd_study_refuse_locked(const struct evd_call *call, const st
 
 struct evd_outcome evd_bulk_lock_refuse_project(struct evd_call *call) {
     const struct evd_study *const *locked;
+    const struct evd_project *project;
     size_t count;
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_bulk_locks, .limit = 1}, &locked, &count);
+    if (count == 0 && project != NULL && project->fence != NULL)
+        return (struct evd_outcome){
+            .code = EVD_FENCED,
+            .detail = EVD_TEXT("This change affects the whole project, so it must wait until the adoption ends.")};
     if (count == 0) return evd_ok();
     struct evd_outcome outcome = evd_study_refuse_locked(call, locked[0]);
     outcome.detail =

@@ -47,6 +47,7 @@ static void begin(void) {
 }
 
 static void end(void) {
+    ck_assert_ptr_null(BEHIND_READ(&house, project, house.project, &arena)->fence);
     ck_assert_uint_eq(behind_count(&house, EVD_INDEX_bulk_locks, NULL, 0), 0);
     imports_expect_sound(&driver);
     imports_close(&driver);
@@ -124,11 +125,17 @@ START_TEST(a_cancel_before_the_commit_adopts_nothing) {
 }
 END_TEST
 
-START_TEST(a_settings_change_during_the_cutover_refuses_it) {
+START_TEST(a_settings_change_is_fenced_and_after_a_release_refuses_the_cutover) {
     begin();
     finish(&evd_command_load_external_data, DECISION("include"));
     evd_uuid adoption = start(&evd_command_adopt_stage, NULL, 0);
     EXPECT(FENCED, load_external_data, DECISION("include"));
+    EXPECT(FENCED, publish_stage_settings, "{'baseVersion':1,'sessionTimeoutMinutes':7}");
+    EXPECT(OK, list_fences, NULL);
+    json_t *fence = json_array_get(json_object_get(run.last.body, "items"), 0);
+    ck_assert_str_eq(text_of(&(struct reply){.body = fence}, "kind"), "adoption");
+    json_object_set(run.seen, "scope", json_object_get(fence, "scopeId"));
+    EXPECT(OK, release_fence, "{'scopeId':$scope,'reason':'Urgent'}");
     (void)start(&evd_command_publish_stage_settings, "{'baseVersion':1,'sessionTimeoutMinutes':7}", 0);
     ck_assert_msg(run.last.code == EVD_OK, "%s", run.last.text);
     ck_assert(!succeeds(adoption) && votes() == 0);
@@ -246,6 +253,7 @@ START_TEST(each_committed_write_reaches_the_ledger_once_or_is_counted_as_a_gap) 
 END_TEST
 
 EVD_TEST_MAIN("adoption", a_load_waits_for_a_reevaluation, an_external_write_racing_the_cutover_is_adopted_or_refused,
-              a_cancel_before_the_commit_adopts_nothing, a_settings_change_during_the_cutover_refuses_it,
+              a_cancel_before_the_commit_adopts_nothing,
+              a_settings_change_is_fenced_and_after_a_release_refuses_the_cutover,
               the_guard_refuses_and_verify_finds_data_after_the_marker,
               each_committed_write_reaches_the_ledger_once_or_is_counted_as_a_gap)

@@ -39,6 +39,18 @@ test('a lower target needs confirming and releases surplus claims; rebinding kee
   await verified(review);
 });
 
+test('a slot keeps the settings that admitted it, until it is withdrawn and taken again', async () => {
+  const { review, admin, ada, stage, done } = await setUp();
+  const admitted = async () => (await summary(review)).members![0]!.admittedUnder;
+  const save = (baseVersion: string) => posted(ada, `${review.session()}/save`, { ...review.body({}), baseVersion });
+  await posted(admin, `${stage}/settings`, { baseVersion: 1, sessionTimeoutMinutes: 7 });
+  const saved = await save(done.versionId);
+  assert.deepEqual(await admitted(), { stageId: review.stage, settingsVersion: 1 });
+  await save((await posted(ada, `${review.session()}/withdraw`, { stage: review.stage, baseVersion: saved.versionId, draft: null })).versionId);
+  assert.deepEqual(await admitted(), { stageId: review.stage, settingsVersion: 2 });
+  await verified(review);
+});
+
 test('completion lists what blocks it, and can be forced', async () => {
   const { review, admin, ada, ben, stage } = await setUp(4);
   const [, claimed, incomplete, drafted] = review.studies;

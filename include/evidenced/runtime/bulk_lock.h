@@ -15,7 +15,7 @@ struct evd_bulk_limits {
 /** The configured limits, with defaults filled in. */
 struct evd_bulk_limits evd_bulk_limits_of(const struct evd_call *call);
 
-/** For the refuse of a project-wide change: Locked while any study of the project is. Scans. */
+/** For the refuse of a project-wide change: Locked while any study is, or else Fenced while the project is. Reads. */
 struct evd_outcome evd_bulk_lock_refuse_project(struct evd_call *call);
 
 /** The write guard: end the attempt if the stored study's lock, or else its markers, forbid the write (NULL: a delete).

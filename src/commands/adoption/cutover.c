@@ -3,6 +3,7 @@
  *
  * The command marks the stage, which stops loads from taking locks. After the drain, a load that is still running has
  * locked its studies already, so the sweep finds either its locks and fails, or its committed data.
+ * A fence on the project keeps out definition changes. It can expire, so the commit checks the definitions too.
  * Evidence is append-only, so none is written before the commit, and nothing after the commit can be refused.
  */
 #include "commands/adoption/adoption.h"
@@ -33,6 +34,7 @@ struct batch {
     struct evd_adoption adoption;
     const struct evd_study *const *studies;
     const struct evd_adopted_study *adopted;
+    const struct evd_head *project;
     const struct evd_lock_obstacle *obstacles;
     const struct evd_study_update *updates;
 };
@@ -75,6 +77,7 @@ static void check_read(struct evd_call *call, struct evd_phase_step *step) {
     if (is_locking(step) && step->operation->dry_run) return;
     evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_studies, .limit = EVD_BULK_BATCH});
     struct batch *batch = read_batch(call, step);
+    batch->project = evd_head_read(call, call->ids.project);
     batch->obstacles = evd_bulk_lock_obstacles(call, batch->studies, step->count);
 }
 
@@ -100,6 +103,7 @@ static bool check_derive(struct evd_call *call, struct evd_phase_step *step) {
     const struct batch *batch = step->reads;
     struct evd_adoption_report *report = step->operation->result->adoption;
     if (batch == NULL) return true;
+    evd_fence_renew(call, batch->project, step->operation);
     if (step->operation->cursor == NULL) *report = (struct evd_adoption_report){.studies = 0};
     for (size_t i = 0; i < step->count; i++) {
         struct evd_adoption_problem *problem = check_study(step, i);
@@ -170,6 +174,7 @@ static bool commit_derive(struct evd_call *call, struct evd_phase_step *step) {
                                       .at = call->now_ms,
                                       .form = state->form,
                                       .profile = state->profile};
+    project->fence = NULL; /* from here the locks keep such changes out */
     stage->source = evd_name_of(EVD_SOURCE_CANONICAL);
     EVD_LIST_PUT(evd_call_arena(call), project->canonical_scopes, NULL, &marker);
     EVD_REPLACE_RECORD(call, stage, stage);
@@ -217,8 +222,15 @@ static bool convert_derive(struct evd_call *call, struct evd_phase_step *step) {
     return evd_sweep_advance(call, step, unfinished, 0);
 }
 
+struct release {
+    const struct evd_stage *stage;
+    struct evd_head *project;
+};
+
 static void release_read(struct evd_call *call, struct evd_phase_step *step) {
-    EVD_WANT(call, STAGE, ((const struct evd_adoption_state *)step->state)->stage, &step->reads);
+    struct release *release = EVD_PHASE_READS(call, step, release);
+    EVD_WANT(call, STAGE, ((const struct evd_adoption_state *)step->state)->stage, &release->stage);
+    release->project = evd_head_read(call, call->ids.project);
     evd_bulk_release_read(call, step);
 }
 
@@ -227,7 +239,9 @@ static bool release_derive(struct evd_call *call, struct evd_phase_step *step) {
     if (!evd_bulk_release(call, step, false)) return false;
     operation->visited = operation->row_count;
     if (operation->dry_run) return true;
-    struct evd_stage *stage = EVD_CHANGE(call, stage, step->reads);
+    const struct release *release = step->reads;
+    if (evd_fence_is_held(release->project, operation)) evd_fence_release(call, release->project);
+    struct evd_stage *stage = EVD_CHANGE(call, stage, release->stage);
     stage->is_being_adopted = false;
     EVD_REPLACE_RECORD(call, stage, stage);
     if (operation->refusal.size_bytes > 0) return true;
@@ -280,13 +294,17 @@ static void adopt_derive(struct evd_call *call) {
     struct evd_adoption_state state = state_of(scope->rules);
     struct evd_operation_result result = {.adoption = EVD_NEW(evd_call_arena(call), struct evd_adoption_report)};
     struct evd_operation_start start = {.state = &state, .result = &result, .dry_run = call->options.dry_run};
-    if (!start.dry_run) {
-        struct evd_stage *stage = EVD_CHANGE(call, stage, scope->rules->stage);
-        stage->is_being_adopted = true;
-        EVD_REPLACE_RECORD(call, stage, stage);
+    if (!start.dry_run)
         start.scope = evd_made_id("adoption", call->ids.project, call->ids.project, 0); /* one at a time */
-    }
-    evd_receipt_of_operation(call, evd_operation_begin(call, &evd_plan_adoption, start));
+    const struct evd_operation *operation = evd_operation_begin(call, &evd_plan_adoption, start);
+    evd_receipt_of_operation(call, operation);
+    if (start.dry_run) return;
+    struct evd_stage *stage = EVD_CHANGE(call, stage, scope->rules->stage);
+    struct evd_project *project = EVD_CHANGE(call, project, scope->project);
+    stage->is_being_adopted = true;
+    project->fence = evd_fence_new(call, operation);
+    EVD_REPLACE_RECORD(call, stage, stage);
+    EVD_REPLACE_RECORD(call, project, project);
 }
 
 const struct evd_command evd_command_adopt_stage = {

@@ -59,7 +59,7 @@ operations:
     tag: Stages
     summary: List the fences
     description: |
-      The forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
+      The project, forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
     response: {items: [{scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: stageCompletion, operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, expiresAt: "2026-03-01T09:40:00.000Z"}]}
   ReleaseFence:
     tag: Stages

@@ -5,6 +5,7 @@
 
 struct evd_head *evd_head_read(struct evd_call *call, evd_uuid id) {
     struct evd_head *head = EVD_NEW(evd_call_arena(call), struct evd_head);
+    if (evd_uuid_equal(id, call->ids.project)) EVD_WANT(call, PROJECT, id, &head->project);
     EVD_WANT(call, FORM, id, &head->form);
     EVD_WANT(call, PROFILE, id, &head->profile);
     EVD_WANT(call, STAGE, id, &head->stage);
@@ -18,6 +19,9 @@ struct evd_head *evd_head_read(struct evd_call *call, evd_uuid id) {
     } else if (head->stage != NULL) {
         struct evd_stage *stage = EVD_CHANGE(call, stage, head->stage);
         *head = (struct evd_head){.stage = stage, .record = &stage->base, .fence = &stage->fence};
+    } else if (head->project != NULL) {
+        struct evd_project *project = EVD_CHANGE(call, project, head->project);
+        *head = (struct evd_head){.project = project, .record = &project->base, .fence = &project->fence};
     }
     return head->record == NULL ? NULL : head;
 }
@@ -29,6 +33,7 @@ struct evd_head *evd_head_of_path(struct evd_call *call) {
 }
 
 void evd_head_write(struct evd_call *call, const struct evd_head *head) {
+    if (head->project != NULL) EVD_REPLACE_RECORD(call, project, head->project);
     if (head->form != NULL) EVD_REPLACE_RECORD(call, form, head->form);
     if (head->profile != NULL) EVD_REPLACE_RECORD(call, profile, head->profile);
     if (head->stage != NULL) EVD_REPLACE_RECORD(call, stage, head->stage);

@@ -26,8 +26,9 @@ enum {
     EVD_ADMIN_POST(command_name, subpath, answer_type), .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,              \
                                                         .request = &evd_type_##request_type
 
-/* A changeable copy of a form's, a profile's or a stage's head; the other two are NULL. */
+/* A changeable copy of the head of a project, form, profile or stage; the others are NULL. */
 struct evd_head {
+    struct evd_project *project;
     struct evd_form *form;
     struct evd_profile *profile;
     struct evd_stage *stage;
@@ -52,6 +53,9 @@ struct evd_fence *evd_fence_new(struct evd_call *call, const struct evd_operatio
 
 /** Is the head (NULL is fine) still fenced for this operation? */
 bool evd_fence_is_held(const struct evd_head *head, const struct evd_operation *operation);
+
+/** Extend the operation's fence, if it has one, once half of the lease has passed. */
+void evd_fence_renew(struct evd_call *call, const struct evd_head *head, const struct evd_operation *operation);
 
 /** Remove the fence and write the head. A Completing stage becomes Active again. */
 void evd_fence_release(struct evd_call *call, struct evd_head *head);

@@ -19,6 +19,13 @@ bool evd_fence_is_held(const struct evd_head *head, const struct evd_operation *
     return head != NULL && *head->fence != NULL && evd_uuid_equal((*head->fence)->operation, operation->base.id);
 }
 
+void evd_fence_renew(struct evd_call *call, const struct evd_head *head, const struct evd_operation *operation) {
+    if (!evd_fence_is_held(head, operation) || (*head->fence)->expires_at - call->now_ms >= EVD_FENCE_LEASE_MS / 2)
+        return;
+    *head->fence = evd_fence_new(call, operation);
+    evd_head_write(call, head);
+}
+
 void evd_fence_release(struct evd_call *call, struct evd_head *head) {
     *head->fence = NULL;
     if (head->stage != NULL && head->stage->status.value == EVD_STAGE_STATUS_COMPLETING)
@@ -34,7 +41,7 @@ static void release_audited(struct evd_call *call, struct evd_head *head, enum e
 }
 
 struct fenced {
-    struct evd_head *heads[FENCED_KINDS * FENCES_PER_KIND];
+    struct evd_head *heads[1 + FENCED_KINDS * FENCES_PER_KIND];
     size_t count;
 };
 
@@ -42,7 +49,8 @@ static void fenced_read(struct evd_call *call) {
     static const enum evd_index_number indexes[FENCED_KINDS] = {EVD_INDEX_fenced_forms, EVD_INDEX_fenced_profiles,
                                                                 EVD_INDEX_fenced_stages};
     struct fenced *fenced = EVD_CALL_STATE(call, fenced);
-    evd_reader_fetch(call);
+    struct evd_head *project = evd_head_read(call, call->ids.project);
+    if (project != NULL && *project->fence != NULL) fenced->heads[fenced->count++] = project;
     for (size_t kind = 0; kind < FENCED_KINDS; kind++) {
         const struct evd_record *const *records;
         size_t count;
@@ -98,7 +106,7 @@ static struct evd_outcome release_refuse(struct evd_call *call) {
     if (evd_text_is_blank(request->reason)) return evd_invalid(call, "/reason", EVD_ERROR_EMPTY);
     if (head != NULL && *head->fence != NULL) return evd_ok();
     return (struct evd_outcome){.code = EVD_NOT_FOUND,
-                                .detail = EVD_TEXT("No form, profile or stage with this id is fenced.")};
+                                .detail = EVD_TEXT("No project, form, profile or stage with this id is fenced.")};
 }
 
 static void release_derive(struct evd_call *call) {

@@ -44,10 +44,11 @@ struct evd_session_reads {
     struct evd_pins base_pins;        /* of base_map; none when there is none, or it is corrupt */
     bool is_pinned;                   /* there is one, and it is sound */
     bool route_is_bound;
-    struct evd_study_update *update;      /* NULL: the study, form or stage was not found */
-    struct evd_outcome scopes, admission; /* evaluated while reading, returned in their turn */
-    struct evd_workload workload;         /* read only where the stage limits unfinished studies */
-    struct evd_draft_keeping refused;     /* the request's answers, if one of those two refuses them for good */
+    struct evd_study_update *update;               /* NULL: the study, form or stage was not found */
+    struct evd_outcome scopes, admission;          /* evaluated while reading, returned in their turn */
+    struct evd_admitting_settings *admitted_under; /* NULL when the reviewer already has a slot */
+    struct evd_workload workload;                  /* read only where the stage limits unfinished studies */
+    struct evd_draft_keeping refused; /* the request's answers, if one of those two refuses them for good */
     bool keeps_refused;
 };
 

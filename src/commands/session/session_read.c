@@ -94,6 +94,8 @@ static void read_admission(struct evd_call *call, struct evd_session_reads *read
     if (read->scopes.code == EVD_STAGE_COMPLETED)
         read->scopes = call->approved ? evd_ok() : evd_slot_open(slot, workflow, study, evd_call_arena(call));
     if (evd_session_has_place(read->session) || EVD_CANARY(ADMISSION_SKIPPED)) return;
+    struct evd_admitting_settings settings = {.stage = bases.stage, .seq = slot.rules->settings->seq};
+    read->admitted_under = EVD_CHANGE(call, admitting_settings, &settings);
     read->admission = evd_admit(slot, study, read->author, call->now_ms, evd_call_arena(call));
     if (read->admission.code != EVD_OK || slot.rules->settings->max_unfinished == 0 ||
         bases.state == EVD_SESSION_COMPLETED || evd_claim_find(study, call->ids.form, read->author) != NULL)

@@ -14,6 +14,7 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     session->form = call->ids.form;
     session->author = read->author;
     session->route_stage = outcome->stage;
+    if (read->admitted_under != NULL) session->admitted_under = read->admitted_under;
     session->current_version = version_id;
     session->version_seq++;
     evd_conflicts_resolve(session, outcome->changes, evd_call_arena(call));

@@ -35,11 +35,7 @@ static struct evd_outcome check_refuse(struct evd_call *call, struct evd_phase_s
 }
 
 static bool advance(struct evd_call *call, struct evd_phase_step *step) {
-    const struct evd_head *head = ((const struct check *)step->reads)->head;
-    if (!step->operation->dry_run && head->stage->fence->expires_at - call->now_ms < EVD_FENCE_LEASE_MS / 2) {
-        head->stage->fence = evd_fence_new(call, step->operation);
-        evd_head_write(call, head);
-    }
+    evd_fence_renew(call, ((const struct check *)step->reads)->head, step->operation);
     return evd_sweep_advance(call, step, 0, 0);
 }
 

@@ -65,7 +65,12 @@ types:
     members: {updating: "The form has changed, and these counts and standings have not been re-evaluated yet."}
   member_entry_view:
     description: One reviewer's work on one study's form.
-    members: {versionSeq: "Which version of the session, counted from 1."}
+    members:
+      versionSeq: "Which version of the session, counted from 1."
+      admittedUnder: Absent for adopted work, and for work begun in release 0.1.0.
+  admitting_settings:
+    description: The stage settings under which a reviewer got a slot.
+    members: {stageId: The stage that the reviewer came through., settingsVersion: The version that was in force then.}
   row_receipt:
     description: One row's result.
     members: {studyId: "The study, when it was added or matched."}

@@ -156,6 +156,7 @@ static const struct {
 enum { FENCED_KINDS = sizeof fenced / sizeof *fenced };
 
 struct timers {
+    const struct evd_project *project;
     struct evd_verify_page heads[FENCED_KINDS], tasks;
     const struct evd_operation *operations[EVD_LIMIT_PAGE];
 };
@@ -168,11 +169,14 @@ static void timers_read(struct evd_call *call, struct evd_verification *verifica
     timers->tasks = *evd_verify_scan(call, verification, EVD_INDEX_due_assignments, EVD_LIMIT_PAGE);
     for (size_t i = 0, count = scan_open_operations(call, EVD_LIMIT_PAGE, &open); i < count; i++)
         EVD_WANT(call, OPERATION, open[i]->operation, &timers->operations[i]);
+    EVD_WANT(call, PROJECT, call->ids.project, &timers->project);
     call->state = timers;
 }
 
 static void timers_check(struct evd_call *call, struct evd_verification *verification) {
     const struct timers *timers = call->state;
+    if (timers->project != NULL && timers->project->fence != NULL)
+        check_age(call, EVD_IN_PROJECT, call->ids.project, "no expired fence", timers->project->fence->expires_at);
     for (size_t kind = 0; kind < FENCED_KINDS; kind++)
         for (size_t i = 0; i < timers->heads[kind].count; i++) {
             const struct evd_record *head = timers->heads[kind].records[i];

@@ -29,7 +29,8 @@ static struct evd_member_entry_view entry_of(const struct evd_summary_member *me
     return (struct evd_member_entry_view){.reviewer = member->reviewer,
                                           .state = member->state,
                                           .standing = member->standing,
-                                          .version_seq = member->version_seq};
+                                          .version_seq = member->version_seq,
+                                          .admitted_under = member->admitted_under};
 }
 
 static void show_members(struct evd_call *call, const struct evd_form_summary *entry,
