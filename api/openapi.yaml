@@ -7424,6 +7424,12 @@ paths:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Stage"
         - $ref: "#/components/parameters/DryRun"
+        - name: force
+          in: query
+          description: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       responses:

@@ -40,7 +40,9 @@ static enum evd_ctl_exit cutover(struct evd_ctl *ctl) {
         evd_ctl_call_of(ctl, EVD_CTL_PATH_ADOPT_STAGE, evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
     struct evd_ctl_answer response;
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
-    if (is_dry) call.path = evd_text_print(&ctl->arena, "%s?dryRun=true", call.path).bytes;
+    call.path = evd_text_print(&ctl->arena, "%s?dryRun=%s&force=%s", call.path, is_dry ? "true" : "false",
+                               evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE) ? "true" : "false")
+                    .bytes;
     enum evd_ctl_exit status = evd_ctl_operation_run(ctl, &call, is_dry ? "Checking" : "Adopting", &response);
     if (status != EVD_CTL_DONE) return status;
     json_t *report = json_object_get(json_object_get(response.json, "result"), "adoption");
@@ -63,11 +65,11 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_cutover = {
     .operand = EVD_CTL_OPERAND_ID,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(DRY_RUN),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(FORCE),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Adopt an external stage and open it to reviewers.",
     .details = "Its decisions and answers become votes and sessions, all or nothing. This cannot be undone, so try "
-               "--dry-run first.",
+               "--dry-run first. With --force, claimed studies are adopted too.",
     .run = cutover,
 };
 

@@ -223,6 +223,19 @@ test('a claim or existing work refuses the whole cutover', async () => {
   assert.deepEqual(await contents(review), original);
 });
 
+test('a forced cutover ends only the claims whose slots it fills, and keeps drafts', async () => {
+  const { review, external, ada, ben, members } = await setUp(), cy = await review.member('reviewer'), stage = `${review.path}/stages/${review.stage}`;
+  await external.load(['title,reviewer,randomised', 'Study 0,Ada,no', 'Study 0,Ben,no', 'Study 1,Ben,no', 'Study 2,Ben,no'], ...members);
+  for (const [i, person] of [cy, ben, ada].entries()) await body(person.post(`${stage}/studies/${review.studies[i]}/claim`, {}));
+  await new Tab(review, cy).put({ remarks: 'Typed here' });
+  assert.deepEqual([(await external.adopt()).busy, (await external.adopt('?force=true')).status], [3, 'succeeded']);
+  const { items } = await body(review.admin.get(`${stage}/claims`));
+  assert.deepEqual([items.length, items[0].claim.reviewerId], [1, ada.id]);
+  assert.match((await cy.get(`${review.session()}/draft`)).text, /Typed here/);
+  await body(ada.post(`${review.session(review.studies[2])}/complete`, review.body({ randomised: false })));
+  await verified(review);
+});
+
 test('a change request cannot put a vote into a completed external stage', async () => {
   const { review, screening, ada } = await setUp();
   assert.equal((await body(review.admin.finish(`${screening.path}/complete`, { body: { force: true } }))).status, 'succeeded');
@@ -231,9 +244,9 @@ test('a change request cannot put a vote into a completed external stage', async
 });
 
 test('evidencectl imports, loads and adopts', async () => {
-  const { review, external: { stage }, ada } = await setUp(), file = `${daemon.control}.csv`, token = `${daemon.control}.token`;
+  const { review, external: { stage }, ada } = await setUp(1), file = `${daemon.control}.csv`, token = `${daemon.control}.token`;
   writeFileSync(token, review.admin.token, { mode: 0o600 });
-  writeFileSync(file, 'Key;Title;Screener;Vote\nR-7;New;Ada;-1\n');
+  writeFileSync(file, 'Key;Title;Screener;Vote\nR-7;New;Ada;-1\n;Study 0;Ada;-1\n');
   function ctl(words: string): string {
     const { status, stdout, stderr } = spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`,
       `adoption ${words} --project ${review.project} --server ${daemon.api} --token-file ${token}`.split(' '), { encoding: 'utf8' });
@@ -241,9 +254,10 @@ test('evidencectl imports, loads and adopts', async () => {
     return stdout;
   }
   ctl(`load ${file} --import --to-stage ${stage} --column Vote=decision --column Key=externalId --coding -1=exclude --member Ada=${ada.id}`);
-  assert.match(ctl(`cutover ${stage} --dry-run`), /decisions:? +1\n/);
+  assert.match(ctl(`cutover ${stage} --dry-run`), /decisions:? +2\n/);
   assert.ok(!ctl('list').includes(stage));
-  ctl(`cutover ${stage}`);
+  await body(ada.post(`${review.path}/stages/${review.stage}/studies/${review.studies[0]}/claim`, {}));
+  ctl(`cutover ${stage} --force`);
   assert.ok(ctl('list').includes(stage));
   assert.match(ctl('ids'), /R-7/);
   await stop(daemon);

@@ -44,7 +44,7 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
 export type LoadOptions = Omit<ImportOptions, 'skipRefused' | 'labels' | 'source'> & {
   /** What columns hold, as `{ Verdict: 'decision', N: 'question:size' }`. Append `@` and an id for one member's column. */
   targets?: Readonly<Record<string, string>>;
-  /** The member id for each name in the reviewer column. */
+  /** The member id for each reviewer name in the file. */
   members?: Readonly<Record<string, string>>;
   /** What the values of a decision column mean, as `{ 1: 'include', 2: 'exclude' }`. */
   coding?: Readonly<Record<string, 'include' | 'exclude' | 'undecided'>>;
@@ -108,9 +108,9 @@ export class Operations {
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }
 
-  /** Turn an external stage's data into votes and sessions, and open it to reviewers. */
-  async adoptStage(project: string, stage: string, options: FollowOptions & Pick<ImportOptions, 'intent' | 'dryRun'> = {}): Promise<OperationResult> {
-    const path = pathOf('/v1/projects/{project}/stages/{stage}/adoption', { project, stage }, { dryRun: options.dryRun });
+  /** Turn an external stage's data into votes and sessions, and open it to reviewers. `force` adopts claimed studies too. */
+  async adoptStage(project: string, stage: string, options: FollowOptions & Pick<ImportOptions, 'intent' | 'dryRun'> & { force?: boolean } = {}): Promise<OperationResult> {
+    const path = pathOf('/v1/projects/{project}/stages/{stage}/adoption', { project, stage }, { dryRun: options.dryRun, force: options.force });
     return this.#toTheEnd(project, await this.#commands.sendAs('POST', path, null, options), options);
   }
 

@@ -35,6 +35,7 @@ operations:
     response: {items: [{externalId: "#412", studyId: *study, stageId: *stage}], next: null}
 
 queries:
+  force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.
   column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason` and `question:ID`. The last three may end in `@` and a member's id."
   member: "`NAME=ID`: the member whom the file calls by this name."
   coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."

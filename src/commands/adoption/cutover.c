@@ -16,6 +16,8 @@
 
 enum { LISTED_PROBLEMS = 50 };
 
+static const struct evd_parameter force = {.name = "force", .kind = EVD_PARAMETER_FLAG};
+
 static struct evd_adoption_state state_of(const struct evd_stage_rules *rules) {
     return (struct evd_adoption_state){.stage = rules->stage->base.id,
                                        .settings_seq = rules->settings->seq,
@@ -85,7 +87,7 @@ static struct evd_adoption_problem *check_study(struct evd_phase_step *step, siz
     const struct batch *batch = step->reads;
     const struct evd_adoption *adoption = &batch->adoption;
     const struct evd_study *study = batch->studies[at];
-    const struct evd_claim *claim = batch->obstacles[at].claim;
+    const struct evd_claim *claim = adoption->state->force ? NULL : batch->obstacles[at].claim;
     struct evd_adoption_report *report = step->operation->result->adoption;
     if (study->bulk_lock == NULL && evd_external_count(study, adoption->state->stage) == 0) return NULL;
     report->busy += study->bulk_lock != NULL || claim != NULL;
@@ -114,7 +116,9 @@ static bool check_derive(struct evd_call *call, struct evd_phase_step *step) {
     bool is_finished = evd_sweep_advance(call, step, 0, 0);
     if (is_finished) step->operation->row_count = step->operation->visited;
     if (!is_finished && !is_locking(step)) return false;
-    if (report->busy > 0) fail(step, EVD_LOCKED, "Some studies are in use. Try again when they are free.");
+    if (report->busy > 0)
+        fail(step, EVD_LOCKED,
+             "Some studies are in use. Try again when they are free, or use `force` if they are only claimed.");
     if (report->refused > 0)
         fail(step, EVD_VALIDATION_FAILED, "Some studies cannot be adopted. Resolve each cause and try again.");
     return is_finished;
@@ -216,6 +220,7 @@ static bool convert_derive(struct evd_call *call, struct evd_phase_step *step) {
             unfinished++;
         else
             evd_adopted_decisions_write(adoption, study);
+        (void)evd_claims_release_unusable(call, &batch->updates[i]);
         evd_study_update_write(call, &batch->updates[i]);
     }
     if (step->count > 0) write_ledger(adoption);
@@ -292,6 +297,7 @@ static struct evd_outcome adopt_refuse(struct evd_call *call) {
 static void adopt_derive(struct evd_call *call) {
     const struct scope *scope = call->state;
     struct evd_adoption_state state = state_of(scope->rules);
+    state.force = evd_call_argument(call, &force).number != 0;
     struct evd_operation_result result = {.adoption = EVD_NEW(evd_call_arena(call), struct evd_adoption_report)};
     struct evd_operation_start start = {.state = &state, .result = &result, .dry_run = call->options.dry_run};
     if (!start.dry_run)
@@ -311,7 +317,7 @@ const struct evd_command evd_command_adopt_stage = {
     EVD_ADMIN_POST("AdoptStage", "/stages/{stage}/adoption", operation_view),
     .commit = EVD_COMMIT_OPERATION,
     .outcomes = EVD_OUTCOMES(EVD_LOCKED, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_SIZE_LIMIT_EXCEEDED),
-    .query = EVD_QUERY(&evd_parameter_dry_run),
+    .query = EVD_QUERY(&evd_parameter_dry_run, &force),
     .read = adopt_read,
     .refuse = adopt_refuse,
     .derive = adopt_derive,

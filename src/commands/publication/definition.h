@@ -73,6 +73,9 @@ struct evd_outcome evd_arrivals_refuse(const struct evd_workflow *workflow);
 /** Begin the operation that drains, releases its fence on that head if it has one, and re-evaluates the studies. */
 const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head);
 
+/** Release each claim whose holder has saved work there, or could no longer save. Returns whether there was one. */
+bool evd_claims_release_unusable(struct evd_call *call, const struct evd_study_update *update);
+
 /* Phases, for plans whose state is a struct evd_definition_change. */
 
 /** Sets step->reads to the change's struct evd_head. */

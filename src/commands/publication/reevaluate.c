@@ -40,10 +40,11 @@ static bool is_usable(struct evd_call *call, const struct evd_study_update *upda
                             (enum evd_slot_kind)claim->kind.value};
     if (slot.rules == NULL || !evd_uuid_equal(evd_slot_scope(slot), claim->scope)) return false;
     return slot.rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED &&
+           !evd_slot_is_filled_by(slot, update->study, claim->reviewer) &&
            evd_admit(slot, update->study, claim->reviewer, call->now_ms, evd_call_arena(call)).code == EVD_OK;
 }
 
-static bool release_unusable_claims(struct evd_call *call, const struct evd_study_update *update) {
+bool evd_claims_release_unusable(struct evd_call *call, const struct evd_study_update *update) {
     const struct evd_canonical_summary before = *evd_summary_of(update->study);
     for (size_t i = 0; i < before.claims.count; i++) {
         const struct evd_claim *claim = &before.claims.items[i];
@@ -57,7 +58,7 @@ bool evd_studies_reevaluate(struct evd_call *call, struct evd_phase_step *step) 
     const struct evd_study_update *updates = step->reads;
     size_t changed = 0, deferred = 0;
     for (size_t i = 0; i < step->count; i++) {
-        if (!release_unusable_claims(call, &updates[i]) && !updates[i].stale) continue;
+        if (!evd_claims_release_unusable(call, &updates[i]) && !updates[i].stale) continue;
         if (updates[i].before->bulk_lock != NULL) {
             deferred++;
             continue;
