@@ -21,7 +21,8 @@ enum { WAIT_SECONDS = 60, FIRST_PAUSE_MS = 100, LARGEST_PAUSE_MS = 5000, MOST_PA
 
 static const char *parameter(struct evd_ctl *ctl, struct evd_text name, const char *id) {
     if (evd_text_equal(name, EVD_TEXT("project"))) return evd_ctl_id(ctl, EVD_CTL_OPTION_PROJECT);
-    if (evd_text_equal(name, EVD_TEXT("study"))) return evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY);
+    if (evd_text_equal(name, EVD_TEXT("study")) && evd_ctl_verb_takes(ctl->verb, EVD_CTL_OPTION_STUDY))
+        return evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY);
     if (evd_text_equal(name, EVD_TEXT("form")) && id == NULL) return evd_ctl_id(ctl, EVD_CTL_OPTION_FORM);
     return id;
 }

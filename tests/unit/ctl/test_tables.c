@@ -196,7 +196,7 @@ static const struct {
                       "operation fence task query prisma retrieval agreement duplicates study profile conflict "
                       "claim batch import export bulk-update adoption session history "
                       "draft lock homes backup "
-                      "restore verify integrity audit store indexes"},
+                      "restore recovery verify integrity audit store indexes"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename"},
     {"evidencectl form pu", "publish"},
