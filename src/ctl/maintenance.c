@@ -82,7 +82,7 @@ static enum evd_ctl_exit fence_list(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_fence_list = {
     EVD_CTL_PROJECT_VERB("fence list", "", TEXT, 0, EVD_CTL_READING, 0),
-    .summary = "List the fenced forms, profiles and stages.",
+    .summary = "List the fences on the project and its forms, profiles and stages.",
     .run = fence_list,
 };
 
@@ -94,7 +94,7 @@ static enum evd_ctl_exit fence_release(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_fence_release = {
     EVD_CTL_PROJECT_VERB("fence release", "SCOPE", ID, 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(REASON)),
-    .summary = "Release the fence on a form, profile or stage.",
+    .summary = "Release the fence on a project, form, profile or stage.",
     .run = fence_release,
 };
 

@@ -217,7 +217,7 @@ static void plan_item(struct plan *plan, const struct evd_recovery_item *item, s
         record(plan, item, RECOVERED, item->loss);
         (void)json_object_set(plan->planned, key, item->rows);
         for (void *at = json_object_iter(item->rows); at != NULL; at = json_object_iter_next(item->rows, at))
-            evd_buffer_print(file, "%s,%s,1%s\n", study, item->reviewer, json_object_iter_key(at));
+            evd_buffer_print(file, "%s,%s%s\n", study, item->reviewer, json_object_iter_key(at));
     }
 }
 

@@ -13,9 +13,9 @@ struct converter {
     struct evd_buffer line, cell;
 };
 
-/* No question id has a slash. load/data is always 1: a number stops the load from taking a row for a second header. */
+/* No question id has a slash. */
 const char *evd_recovery_header(const struct evd_recovery *run, struct evd_buffer *file) {
-    evd_buffer_print(file, "load/study,load/reviewer,load/data,load/decision,load/reason");
+    evd_buffer_print(file, "load/study,load/reviewer,load/decision,load/reason");
     for (size_t i = 0; i < json_array_size(run->questions); i++)
         evd_ctl_csv_append(file, evd_text_from(evd_ctl_member(json_array_get(run->questions, i), "id")));
     evd_buffer_add_byte(file, '\n');

@@ -1,6 +1,7 @@
 /*
  * Finds a table's header, trying each delimiter or sheet, and separates data rows from the rest.
  */
+#include "evidenced/base/uuid.h"
 #include "evidenced/formats/csv_write.h"
 #include "formats/table_private.h"
 
@@ -247,14 +248,22 @@ static bool repeats_header(const struct evd_table *table) {
     return true;
 }
 
+/* Values can be headings too, as "Included" is. A header has no ids, and its names differ. */
 static bool is_other_header(const struct evd_table *table) {
     for (size_t i = 0; i < stored_cells(table); i++) {
         struct evd_text text = table->cells[i].text;
-        if (text.size_bytes > LONGEST_NAME_BYTES || is_digit(char_at(text, 0))) return false;
+        evd_uuid id;
+        if (text.size_bytes > LONGEST_NAME_BYTES || is_digit(char_at(text, 0)) || evd_uuid_parse(strip(text), &id))
+            return false;
     }
     size_t known = 0;
-    for (size_t i = 0; i < stored_cells(table); i++)
-        known += cell_text(table, i).size_bytes > 2 && is_known(table, i);
+    struct evd_text names[3] = {{0}};
+    for (size_t i = 0; i < stored_cells(table) && known < 3; i++) {
+        struct evd_text name = cell_text(table, i);
+        if (name.size_bytes > 2 && !evd_text_equal_ignoring_case(name, names[0]) &&
+            !evd_text_equal_ignoring_case(name, names[1]) && is_known(table, i))
+            names[known++] = name;
+    }
     return known > 2 || (known == 2 && table->filled == 2);
 }
 

@@ -75,6 +75,14 @@ test('a file in which -1 may mean exclude is refused until its values are mapped
   assert.deepEqual(votes.map(vote => vote.own?.decision), ['exclude', undefined, 'include']);
 });
 
+test('values that are also headings do not make a row a second header', async () => {
+  const { review, external, ada, ben } = await setUp();
+  const columns = [`column=Ada=decision@${ada.id}`, `column=Ben=decision@${ben.id}`];
+  assert.equal((await external.load(['Title,Ada,Ben,Final', 'Study 0,Included,Included,included'], ...columns)).changed, 1);
+  const row = `${review.studies[1]},Included,Ada,Ben`.replace(/^\d/, ' $&'); // a leading digit alone marks data
+  assert.equal((await external.load(['studyId,Ada,First,Second,Ben', row], ...columns)).changed, 1);
+});
+
 const ris = (...records: string[]) => records.map((tags, i) => `TY  - JOUR\nTI  - Study ${i}\nN1  - By,title,included,doi\n${tags}\nER  - \n`);
 const rayyanNotes = ['Cited by 3 | RAYYAN-INCLUSION: {"Ada"=>"Included", "Ben"=>"Excluded"} | RAYYAN-EXCLUSION-REASONS: animal study | RAYYAN-LABELS: rat',
   'RAYYAN-INCLUSION: {"Cy"=>"Excluded"} | RAYYAN-EXCLUSION-REASONS: animal study | RAYYAN-INCLUSION: {"Ada" => "Maybe", "Ben" => "Excluded"}', 'Cited by 1'];
@@ -230,7 +238,7 @@ test('a forced cutover ends only the claims whose slots it fills, and keeps draf
   await new Tab(review, cy).put({ remarks: 'Typed here' });
   assert.deepEqual([(await external.adopt()).busy, (await external.adopt('?force=true')).status], [3, 'succeeded']);
   const { items } = await body(review.admin.get(`${stage}/claims`));
-  assert.deepEqual([items.length, items[0].claim.reviewerId], [1, ada.id]);
+  assert.deepEqual([items.length, items[0].claims[0].reviewerId], [1, ada.id]);
   assert.match((await cy.get(`${review.session()}/draft`)).text, /Typed here/);
   await body(ada.post(`${review.session(review.studies[2])}/complete`, review.body({ randomised: false })));
   await verified(review);
