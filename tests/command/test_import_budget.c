@@ -76,6 +76,7 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
     expect_calls("UndoImport", "get membership 1\n"
                                "get commandLedger 1\n"
                                "get operation 1\n"
+                               "get project 1\n"
                                "scan study 0\n"
                                "insert commandLedger 1\n"
                                "insert operation 1\n"

@@ -29,7 +29,7 @@ void bulk_run_all(struct house *house, void (*budgeted)(const struct evd_command
         {&evd_command_adopt_stage, NULL,
          "get project 1\n" LEDGERED WORKFLOW
          "scan openOperation 0\nscan study 0\ninsert commandLedger 1\ninsert operation 1\ninsert operationScope "
-         "1\ninsert openOperation 1\ninsert intent 1\nreplace stage 1\n"},
+         "1\ninsert openOperation 1\ninsert intent 1\nreplace project 1\nreplace stage 1\n"},
         {&evd_command_list_ownership, NULL, "get membership 1\nscan ownership 1\n"},
         {&evd_command_list_external_writes, NULL, "get membership 1\nscan externalWrite 0\n"},
         {&evd_command_list_external_ids, NULL, "get membership 1\nscan externalId 1\n"},

@@ -5,10 +5,13 @@
 
 struct evd_head *evd_head_read(struct evd_call *call, evd_uuid id) {
     struct evd_head *head = EVD_NEW(evd_call_arena(call), struct evd_head);
-    if (evd_uuid_equal(id, call->ids.project)) EVD_WANT(call, PROJECT, id, &head->project);
-    EVD_WANT(call, FORM, id, &head->form);
-    EVD_WANT(call, PROFILE, id, &head->profile);
-    EVD_WANT(call, STAGE, id, &head->stage);
+    if (evd_uuid_equal(id, call->ids.project)) {
+        EVD_WANT(call, PROJECT, id, &head->project);
+    } else {
+        EVD_WANT(call, FORM, id, &head->form);
+        EVD_WANT(call, PROFILE, id, &head->profile);
+        EVD_WANT(call, STAGE, id, &head->stage);
+    }
     evd_reader_fetch(call);
     if (head->form != NULL) {
         struct evd_form *form = EVD_CHANGE(call, form, head->form);
