@@ -10,6 +10,8 @@
 #include "csv.h"
 #include "definition.h"
 
+#include <string.h>
+
 enum evd_recovery_file { EVD_RECOVERY_DECISIONS, EVD_RECOVERY_ANSWERS, EVD_RECOVERY_REFERENCES, EVD_RECOVERY_FILES };
 
 struct evd_recovery {
