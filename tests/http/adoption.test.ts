@@ -111,6 +111,14 @@ test("ASReview's notes and mapped tags become votes", async () => {
   assert.deepEqual(votes.map(({ own }) => [own?.decision, own?.reason].join()), ['include,', 'exclude,animal', ',', 'exclude,', ',', 'include,']);
 });
 
+test('a notes column is reported as ignored unless a row has a decision in it', async () => {
+  const { external, ada } = await setUp();
+  const ignored = async (note: string) =>
+    (await external.load(['Title,External ID,Notes', `Study 0,a,${note}`, 'Study 1,b,Cited by 3'], `reviewer=${ada.id}`)).ignoredColumns ?? [];
+  assert.deepEqual(await ignored('Ask Ben'), ['Notes']);
+  assert.deepEqual(await ignored('ASReview_relevant'), []);
+});
+
 test('a reference file with missing or damaged decisions is refused', async () => {
   const { review, external, members } = await setUp();
   const problem = async (...parameters: string[]) =>

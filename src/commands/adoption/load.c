@@ -90,6 +90,7 @@ static void parse_notes(const struct parser *parser, size_t at) {
         reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
             evd_text_print(parser->arena, "The list after RAYYAN-INCLUSION is damaged, or has more than %d votes.",
                            EVD_LIMIT_SUMMARY_MEMBERS);
+    parser->load->has_noted_votes |= notes.count > 0;
     for (size_t i = 0; i < notes.count && parser->row->problem == NULL; i++)
         parse_decision(parser, at, notes.votes[i], notes.reason);
 }

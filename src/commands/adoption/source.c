@@ -105,6 +105,9 @@ enum evd_table_next evd_load_next(struct evd_bulk_file *file, struct evd_table_r
             refusal->message = EVD_TEXT("The notes hold no decisions from Rayyan or ASReview. Map the column or tag "
                                         "that has the decisions, as in column=Verdict=decision.");
         if (refusal->message.size_bytes > 0) return EVD_TABLE_REFUSED;
+        struct evd_texts *ignored = &file->report.ignored_columns;
+        if (file->table != NULL && column->target == EVD_LOAD_NOTES && !load->has_noted_votes)
+            ignored->items[ignored->count++] = column->name;
     }
     return next;
 }

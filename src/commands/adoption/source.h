@@ -13,6 +13,7 @@ struct evd_load {
     struct evd_import_file references;
     struct evd_external_value *values; /* of the current row */
     evd_uuid form_version;             /* the same for all parts */
+    bool has_noted_votes;
     /* Without a table: the current record's cells, and the mapped tags that have had a value. */
     struct evd_table_cell cells[EVD_LIMIT_STUDY_LABELS + 1];
     bool has_tag[EVD_LIMIT_STUDY_LABELS];
