@@ -63,14 +63,19 @@ static void await_operations(struct evd_recovery *run) {
                                        evd_ctl_member(json_array_get(operations, i), "id"), "", NO_BODY);
 }
 
-static json_t *published(struct evd_recovery *run, enum evd_ctl_path path, const char *noun, const char *id) {
+static json_t *published(struct evd_recovery *run, enum evd_ctl_path path, const char *option, const char *id) {
     if (id == NULL || run->status != EVD_CTL_DONE) return NULL;
     json_t *definition = evd_recovery_request(run, path, id, "", NO_BODY);
     if (definition != NULL && evd_recovery_is(definition, "publishedVersionId", "")) run->status = EVD_CTL_NOT_FOUND;
     if (run->status == EVD_CTL_NOT_FOUND)
-        evd_ctl_complain(run->ctl, "The live project has no published %s %s. Publish one, and name it with --%s.", noun,
-                         id, noun);
+        evd_ctl_complain(run->ctl, "The live project has no published %s %s. Publish one, and name it with --%s.",
+                         path == EVD_CTL_PATH_GET_FORM ? "form" : "profile", id, option);
     return definition;
+}
+
+static const char *required_profile(const struct evd_recovery *run) {
+    const char *id = evd_ctl_id(run->ctl, EVD_CTL_OPTION_REQUIRES_INCLUDE);
+    return id != NULL ? id : json_string_value(json_object_get(run->stage, "requiresInclude"));
 }
 
 static void read_definitions(struct evd_recovery *run) {
@@ -78,6 +83,7 @@ static void read_definitions(struct evd_recovery *run) {
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORM)) run->form_id = evd_ctl_id(ctl, EVD_CTL_OPTION_FORM);
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_PROFILE)) run->profile_id = evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE);
     run->profile = published(run, EVD_CTL_PATH_GET_PROFILE, "profile", run->profile_id);
+    (void)published(run, EVD_CTL_PATH_GET_PROFILE, "requires-include", required_profile(run));
     run->form = published(run, EVD_CTL_PATH_GET_FORM, "form", run->form_id);
     if (run->form == NULL) return;
     const char *version =
@@ -231,14 +237,12 @@ static const char *external_stage(struct evd_recovery *run) {
             evd_recovery_is(stage, "profileId", evd_ctl_member(run->profile, "id")))
             return evd_ctl_member(stage, "id");
     }
-    const char *required = evd_ctl_id(run->ctl, EVD_CTL_OPTION_REQUIRES_INCLUDE);
-    if (required == NULL) required = json_string_value(json_object_get(run->stage, "requiresInclude"));
     struct evd_ctl_call call = {0};
     if (run->status == EVD_CTL_DONE)
         run->status = evd_ctl_set_body(run->ctl, &call,
                                        json_pack("{s:s, s:s, s:s*, s:s*, s:s*}", "name", run->name, "source",
                                                  "external", "formId", run->form_id, "profileId", run->profile_id,
-                                                 "requiresInclude", required));
+                                                 "requiresInclude", required_profile(run)));
     const json_t *created = evd_recovery_request(run, EVD_CTL_PATH_CREATE_STAGE, NULL, "", call.body);
     await_operations(run);
     return evd_ctl_member(created, "id");

@@ -146,6 +146,23 @@ test('a lost form or profile is replaced by one that can hold the work', async c
   assert.match(apply(0, '--profile', (await Screening.add(review, criteria)).profile, '--form', original), /vote 1 0 0 0\nsession 1 0 0 0/);
 });
 
+test('a lost required profile is replaced with --requires-include', async context => {
+  const { review, ada, screening, apply, exportAndRestore } = await backedUp(context, 1), study = review.studies[0]!;
+  const single = { agreement: { mode: 'single' } } as const, abstracts = await Screening.add(review, single);
+  await body(review.admin.finish(`${screening.path}/settings`, { body: { baseVersion: 1, requiresInclude: abstracts.profile } }));
+  await idle(review);
+  await body(abstracts.decide(ada, study, 'include'));
+  await body(screening.decide(ada, study, 'exclude', { reason: 'animal' }));
+  await exportAndRestore();
+
+  for (const flags of [['--dry-run'], []]) assert.match(apply(4, ...flags), /no published profile.*--requires-include/s);
+  const { profile } = await Screening.add(review, single);
+  assert.match(apply(0, '--requires-include', profile), /vote 1 0 0 0/);
+  const stages: Schemas['StageView'][] = (await read(review, 'stages')).items;
+  assert.deepEqual(stages.flatMap(stage => stage.requiresInclude ?? []), [profile]);
+  await verified(review);
+});
+
 /** Runs `recovery apply` through a proxy. After the matching POST, runs `meanwhile`, or else kills the program. */
 async function interrupt(step: RegExp, directory: string, env: Record<string, string>, meanwhile?: () => Promise<unknown>): Promise<number | null> {
   const proxy = createServer((incoming, outgoing) => {
