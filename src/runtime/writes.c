@@ -36,7 +36,9 @@ static void insert(struct evd_call *call, enum evd_write_kind kind, const struct
     record->version = 1;
     record->stamp = call->stamp;
     struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
-    *add(call) = (struct evd_write){.kind = kind, .key = key, .after = after};
+    const struct evd_read_entry *read = evd_reads_find(call->reads, key);
+    bool is_absent = read != NULL && read < call->reads->entries + call->reads->fetched && read->image.size_bytes == 0;
+    *add(call) = (struct evd_write){.kind = kind, .key = key, .after = after, .was_read = is_absent};
 }
 
 void evd_writes_insert(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
@@ -52,7 +54,7 @@ void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);
     assert(read != NULL && read->image.size_bytes > 0); /* only what was read can be deleted */
     if (type->in == EVD_IN_STUDY) evd_bulk_lock_guard(call, read->record, NULL);
-    *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = key, .before = read->image};
+    *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = key, .before = read->image, .was_read = true};
 }
 
 void evd_writes_replace(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
@@ -64,5 +66,6 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
     record->version = read->image.version + 1;
     record->stamp = call->stamp;
     struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
-    *add(call) = (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after};
+    *add(call) =
+        (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after, .was_read = true};
 }

@@ -152,6 +152,7 @@ void evd_txn_close(struct evd_txn *txn) {
 
 struct evd_store_result evd_store_swap(struct evd_store *store, const struct evd_write *write, int64_t deadline_ms) {
     write_check(store, write);
+    assert(!write->was_read);
     struct evd_store_result result = store->adapter->swap(store, write, deadline_ms);
     if (store->observer != NULL) store->observer(store->observer_self, "swap", write->key.in, 1);
     return result;

@@ -72,6 +72,7 @@ static void write_batch(const struct bulk *bulk, const struct evd_key *keys) {
         writes[i] = (struct evd_write){.kind = stored[i].size_bytes == 0 ? EVD_INSERT : EVD_REPLACE,
                                        .key = keys[i],
                                        .before = stored[i],
+                                       .was_read = true,
                                        .after = evd_bson_encode(&evd_type_study, &study, &arena)};
     }
     if (evd_txn_commit(txn, writes, BATCH).status != EVD_STORE_OK) bench_fail("the baseline cannot write");

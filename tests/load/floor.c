@@ -215,6 +215,7 @@ static void prepare_writes(struct thread *thread) {
         struct evd_write *write = &thread->writes[w];
         write->key = key_of_write(thread, w, thread->turn);
         write->after.version = 1;
+        write->was_read = floor->reads_of_writes[w] != NOT_WRITTEN;
         if (write->kind == EVD_REPLACE) {
             write->before = thread->read[floor->reads_of_writes[w]];
             write->after.version = write->before.version + 1;

@@ -37,6 +37,49 @@ START_TEST(a_deleted_and_recreated_record_conflicts_although_its_version_is_the_
 }
 END_TEST
 
+static struct evd_write after_reading(struct evd_txn *txn, enum evd_write_kind kind, struct evd_key key) {
+    struct evd_write write = {.kind = kind, .key = key, .before = get(txn, key), .was_read = true};
+    if (kind != EVD_DELETE) write.after = IMAGE(.version = 2, .rank = 11);
+    return write;
+}
+
+START_TEST(a_write_of_a_key_that_was_read_conflicts_with_a_later_commit) {
+    static const enum evd_write_kind kinds[] = {EVD_INSERT, EVD_INSERT_ONCE, EVD_REPLACE, EVD_DELETE};
+    suite_open();
+    ck_assert_int_eq(WRITE(inserting(thing_key(2), IMAGE(.rank = 10)), inserting(thing_key(3), IMAGE(.rank = 10))),
+                     EVD_STORE_OK);
+    for (unsigned i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        struct evd_txn *slow = begin(), *fast = begin();
+        struct evd_write late = after_reading(slow, kinds[i], thing_key(i));
+        struct evd_write first = after_reading(fast, late.before.size_bytes > 0 ? EVD_REPLACE : EVD_INSERT, late.key);
+        first.after = IMAGE(.version = 2, .rank = 99);
+        ck_assert_int_eq(commit(fast, &first, 1), EVD_STORE_OK);
+        ck_assert_int_eq(commit(slow, &late, 1), EVD_STORE_CONFLICT);
+        struct evd_image now = latest(late.key);
+        ck_assert_int_eq(rank_of(&now), 99);
+    }
+    suite_close();
+}
+END_TEST
+
+START_TEST(writes_that_were_not_read_are_checked_among_those_that_were) {
+    enum { COUNT = 150, TAKEN = 131 };
+    struct evd_write writes[COUNT];
+    suite_open();
+    ck_assert_int_eq(WRITE(inserting(thing_key(TAKEN), IMAGE(.rank = 10))), EVD_STORE_OK);
+    struct evd_txn *txn = begin();
+    for (unsigned i = 0; i < COUNT; i++)
+        writes[i] =
+            i % 3 == 0 ? after_reading(txn, EVD_INSERT, thing_key(i)) : inserting(thing_key(i), IMAGE(.rank = 1));
+    struct evd_store_result result = evd_txn_commit(txn, writes, COUNT);
+    evd_txn_close(txn);
+    ck_assert_int_eq(result.status, EVD_STORE_DUPLICATE);
+    ck_assert_uint_eq(number_of(&result.key), TAKEN);
+    ck_assert_uint_eq(latest(thing_key(0)).size_bytes, 0);
+    suite_close();
+}
+END_TEST
+
 /* Two doctors on call: each reads both records and writes its own. The store must not protect them; what must not
  * happen, a command guards by writing what it decided on. */
 START_TEST(write_skew_stays_possible) {
@@ -195,7 +238,9 @@ END_TEST
 
 EVD_TEST_MAIN("store: isolation", a_lost_update_is_impossible,
               a_deleted_and_recreated_record_conflicts_although_its_version_is_the_same, write_skew_stays_possible,
-              a_phantom_does_not_conflict, reads_never_conflict, a_snapshot_sees_one_instant,
-              a_transaction_does_not_see_later_commits, what_one_committed_the_next_transaction_reads,
-              latest_reads_see_the_newest, an_insert_that_was_overtaken_conflicts_and_the_rerun_finds_the_duplicate,
+              a_write_of_a_key_that_was_read_conflicts_with_a_later_commit,
+              writes_that_were_not_read_are_checked_among_those_that_were, a_phantom_does_not_conflict,
+              reads_never_conflict, a_snapshot_sees_one_instant, a_transaction_does_not_see_later_commits,
+              what_one_committed_the_next_transaction_reads, latest_reads_see_the_newest,
+              an_insert_that_was_overtaken_conflicts_and_the_rerun_finds_the_duplicate,
               deleting_a_record_that_was_replaced_meanwhile_conflicts)

@@ -110,6 +110,9 @@ struct evd_write {
     struct evd_key key;
     struct evd_image before,
         after; /* before: as read, names the index entries to drop. Borrowed until the call returns */
+    /* The committing transaction read `before` under this key (size 0: no record), so the adapter need not look again.
+     * A change since the snapshot is a write conflict either way. */
+    bool was_read;
 };
 
 enum evd_store_status {

@@ -2,7 +2,7 @@
  * Commit and swap: read what the writes meet in the snapshot, stage them in a batch, check for conflicts, write.
  *
  * Only written records can conflict. Index entries need no check: two commits that touch the same entry
- * write the same record. Those to drop are taken from the stored document, not from what the caller says it was; so an
+ * write the same record. Those to drop are taken from the document as the snapshot holds it; so an
  * entry is put once and dropped once, in turn, which is what the cheaper single deletion asks for.
  */
 #include "internal.h"
@@ -80,16 +80,10 @@ static enum evd_store_status changes_stage(struct staging *staging, const struct
     return EVD_STORE_OK;
 }
 
-/* One write against what the snapshot holds under its key; value: NULL for nothing. */
+/* One write against what the snapshot holds under its key. */
 static enum evd_store_status write_stage(struct staging *staging, const struct evd_write *write,
-                                         const rocksdb_pinnableslice_t *value) {
-    struct evd_image stored = {0};
-    if (value != NULL) {
-        size_t size_bytes = 0;
-        const char *bytes = rocksdb_pinnableslice_value(value, &size_bytes);
-        if (!evd_document_image((const uint8_t *)bytes, size_bytes, &stored)) return EVD_STORE_CORRUPT;
-    }
-    bool exists = value != NULL;
+                                         const struct evd_image *stored) {
+    bool exists = stored->size_bytes > 0;
     switch (write->kind) {
     case EVD_INSERT:
         if (exists) return EVD_STORE_DUPLICATE;
@@ -99,25 +93,44 @@ static enum evd_store_status write_stage(struct staging *staging, const struct e
         break;
     case EVD_REPLACE:
     case EVD_DELETE:
-        if (!exists || stored.version != write->before.version) return EVD_STORE_CONFLICT;
+        if (!exists || stored->version != write->before.version) return EVD_STORE_CONFLICT;
         break;
     }
-    return changes_stage(staging, write, &stored);
+    return changes_stage(staging, write, stored);
+}
+
+/* False: the value is not a document. NULL gives the empty image. */
+static bool pinned_image(const rocksdb_pinnableslice_t *value, struct evd_image *ret_image) {
+    size_t size_bytes = 0;
+    *ret_image = (struct evd_image){0};
+    if (value == NULL) return true;
+    const char *bytes = rocksdb_pinnableslice_value(value, &size_bytes);
+    return evd_document_image((const uint8_t *)bytes, size_bytes, ret_image);
+}
+
+/* At most EVD_SESSION_BATCH writes. */
+static struct evd_store_result batch_stage(struct staging *staging, const struct evd_write *writes, size_t count) {
+    struct evd_key unread[EVD_SESSION_BATCH];
+    size_t unread_count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (!writes[i].was_read) unread[unread_count++] = writes[i].key;
+    struct evd_store_result result = evd_session_pin(staging->session, unread, unread_count);
+    for (size_t i = 0, next = 0; i < count && result.status == EVD_STORE_OK; i++) {
+        struct evd_image stored = writes[i].before;
+        bool is_valid = writes[i].was_read || pinned_image(staging->session->pinned[next++], &stored);
+        enum evd_store_status status = is_valid ? write_stage(staging, &writes[i], &stored) : EVD_STORE_CORRUPT;
+        if (status != EVD_STORE_OK) result = evd_store_key_result(status, &writes[i].key);
+    }
+    evd_session_unpin(staging->session);
+    return result;
 }
 
 static struct evd_store_result all_stage(struct staging *staging, const struct evd_write *writes, size_t count) {
-    struct evd_session *session = staging->session;
-    for (size_t done = 0; done < count; done += EVD_SESSION_BATCH) {
-        size_t batch = count - done < EVD_SESSION_BATCH ? count - done : EVD_SESSION_BATCH;
-        struct evd_store_result result = evd_session_pin(session, &writes[done].key, sizeof *writes, batch);
-        if (result.status != EVD_STORE_OK) return result;
-        for (size_t i = 0; i < batch; i++) {
-            enum evd_store_status status = write_stage(staging, &writes[done + i], session->pinned[i]);
-            if (status != EVD_STORE_OK) return evd_store_key_result(status, &writes[done + i].key);
-        }
-    }
-    evd_session_unpin(session);
-    return evd_store_status_result(EVD_STORE_OK);
+    struct evd_store_result result = evd_store_status_result(EVD_STORE_OK);
+    for (size_t done = 0; done < count && result.status == EVD_STORE_OK; done += EVD_SESSION_BATCH)
+        result =
+            batch_stage(staging, writes + done, count - done < EVD_SESSION_BATCH ? count - done : EVD_SESSION_BATCH);
+    return result;
 }
 
 static uint64_t size_of(const struct evd_write *writes, size_t count) {

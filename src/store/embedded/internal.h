@@ -271,8 +271,7 @@ void evd_session_refresh(struct evd_session *session);
 void evd_session_unpin(struct evd_session *session);
 
 /** The stored values of at most EVD_SESSION_BATCH keys into session->pinned, NULL where there is none. */
-struct evd_store_result evd_session_pin(struct evd_session *session, const struct evd_key *keys, size_t stride_bytes,
-                                        size_t count);
+struct evd_store_result evd_session_pin(struct evd_session *session, const struct evd_key *keys, size_t count);
 
 /** Each such iterator sorts the whole memtable, so reuse it. A large memtable is flushed first. */
 rocksdb_iterator_t *evd_records_iterator(const struct evd_session *session);

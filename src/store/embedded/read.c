@@ -22,7 +22,7 @@ static struct evd_store_result images_read(struct evd_embedded_txn *txn, const s
     struct evd_session *session = &txn->session;
     for (size_t done = 0; done < count; done += EVD_SESSION_BATCH) {
         size_t batch = count - done < EVD_SESSION_BATCH ? count - done : EVD_SESSION_BATCH;
-        struct evd_store_result result = evd_session_pin(session, keys + done, sizeof *keys, batch);
+        struct evd_store_result result = evd_session_pin(session, keys + done, batch);
         for (size_t i = 0; i < batch && result.status == EVD_STORE_OK; i++)
             result = image_copy(&txn->base, session->pinned[i], &keys[done + i], &ret_images[done + i]);
         evd_session_unpin(session);

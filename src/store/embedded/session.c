@@ -65,18 +65,17 @@ static enum evd_store_status read_status(char *said) {
     return corrupt ? EVD_STORE_CORRUPT : EVD_STORE_UNAVAILABLE;
 }
 
-struct evd_store_result evd_session_pin(struct evd_session *session, const struct evd_key *keys, size_t stride_bytes,
-                                        size_t count) {
+struct evd_store_result evd_session_pin(struct evd_session *session, const struct evd_key *keys, size_t count) {
     uint8_t bytes[EVD_SESSION_BATCH][EVD_RECORD_KEY_BYTES];
     const char *at[EVD_SESSION_BATCH];
     size_t sizes[EVD_SESSION_BATCH];
     char *said[EVD_SESSION_BATCH];
     struct evd_store_result result = {.status = EVD_STORE_OK};
     const struct evd_embedded *store = session->store;
-    const uint8_t *first = (const uint8_t *)keys;
     evd_session_unpin(session);
+    if (count == 0) return result;
     for (size_t i = 0; i < count; i++) {
-        evd_record_key_encode((const struct evd_key *)(const void *)(first + i * stride_bytes), bytes[i]);
+        evd_record_key_encode(&keys[i], bytes[i]);
         at[i] = (const char *)bytes[i];
         sizes[i] = EVD_RECORD_KEY_BYTES;
     }
@@ -86,8 +85,7 @@ struct evd_store_result evd_session_pin(struct evd_session *session, const struc
     for (size_t i = 0; i < count; i++) {
         if (said[i] == NULL) continue;
         enum evd_store_status status = read_status(said[i]);
-        if (result.status == EVD_STORE_OK)
-            result = evd_store_key_result(status, (const struct evd_key *)(const void *)(first + i * stride_bytes));
+        if (result.status == EVD_STORE_OK) result = evd_store_key_result(status, &keys[i]);
     }
     return result;
 }

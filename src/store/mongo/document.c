@@ -51,17 +51,13 @@ static bool is_ours(const bson_t *document) {
            memcmp(bytes + PROJECT_HEAD_AT, project_head, sizeof project_head) == 0;
 }
 
-bool evd_mongo_key_of(const bson_t *document, struct evd_key *ret_key) {
+bool evd_mongo_read_record(struct evd_mongo_txn *txn, const bson_t *document, struct evd_key *key,
+                           struct evd_image *ret_image) {
     if (!is_ours(document)) return false;
-    memcpy(ret_key->project.bytes, bson_get_data(document) + ID_AT, 16);
-    memcpy(ret_key->id.bytes, bson_get_data(document) + ID_AT + 16, 16);
-    return true;
-}
-
-bool evd_mongo_unwrap(const bson_t *document, struct evd_arena *arena, struct evd_image *ret_image) {
-    if (!is_ours(document)) return false;
+    memcpy(key->project.bytes, bson_get_data(document) + ID_AT, 16);
+    memcpy(key->id.bytes, bson_get_data(document) + ID_AT + 16, 16);
     uint32_t size_bytes = document->len - RECORD_AT + LENGTH_BYTES, stored = BSON_UINT32_TO_LE(size_bytes);
-    uint8_t *record = evd_arena_alloc(arena, size_bytes);
+    uint8_t *record = evd_arena_alloc(txn->base.arena, size_bytes);
     memcpy(record, &stored, sizeof stored);
     memcpy(record + LENGTH_BYTES, bson_get_data(document) + RECORD_AT, size_bytes - LENGTH_BYTES);
     return evd_document_image(record, size_bytes, ret_image);

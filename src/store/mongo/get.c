@@ -22,6 +22,14 @@ struct group {
     size_t count;
 };
 
+/* Compares structs that start with an evd_key. */
+static int key_order(const void *a, const void *b) {
+    const struct evd_key *left = a, *right = b;
+    if (left->in != right->in) return left->in < right->in ? -1 : 1;
+    int order = evd_uuid_compare(left->project, right->project);
+    return order != 0 ? order : evd_uuid_compare(left->id, right->id);
+}
+
 static struct group group_at(const struct evd_mongo_wanted *first, size_t remaining) {
     size_t count = 1;
     while (count < remaining && first[count].key.in == first->key.in &&
@@ -51,7 +59,7 @@ static struct evd_store_result deliver(struct evd_mongo_txn *txn, const bson_t *
     struct evd_key key = group.wanted->key;
     struct evd_image image;
     if (!evd_mongo_read_record(txn, document, &key, &image)) return evd_store_key_result(EVD_STORE_CORRUPT, &key);
-    const struct evd_mongo_wanted *match = bsearch(&key, group.wanted, group.count, sizeof *match, evd_mongo_key_order);
+    const struct evd_mongo_wanted *match = bsearch(&key, group.wanted, group.count, sizeof *match, key_order);
     if (match == NULL) return evd_store_key_result(EVD_STORE_CORRUPT, &key);
     while (match > group.wanted && evd_uuid_equal(match[-1].key.id, key.id))
         match--;
@@ -136,7 +144,7 @@ struct evd_store_result evd_mongo_get(struct evd_txn *base, const struct evd_key
         wanted[i] = (struct evd_mongo_wanted){keys[i], &ret_images[i]};
         ret_images[i] = (struct evd_image){0};
     }
-    qsort(wanted, count, sizeof *wanted, evd_mongo_key_order);
+    qsort(wanted, count, sizeof *wanted, key_order);
     /* A sharded cluster would still send a message for each lookup, and refuses them in transactions before 8.0. */
     if (!((struct evd_mongo *)base->store)->is_sharded && count <= MAX_LOOKUP_KEYS &&
         group_at(wanted, count).count < count)

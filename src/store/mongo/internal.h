@@ -11,7 +11,6 @@
  *   document.c   records as documents, keys as _id
  *   get.c        reads by key
  *   scan.c       reads by index
- *   versions.c   the versions that a transaction has read
  *   write.c      the writes of a commit
  *   bulk_write.c the same in one command, on MongoDB 8.0
  *   commit.c     commit, the same commit again, confirm
@@ -63,9 +62,6 @@ struct evd_mongo_txn {
     mongoc_collection_t *collection;
     mongoc_cursor_t *cursor;
     struct evd_mongo_wanted *wanted;
-    struct evd_mongo_version *versions;
-    size_t version_count;
-    bool are_versions_sorted;
 };
 
 /* address.c */
@@ -172,23 +168,9 @@ void evd_mongo_id_append(bson_t *to, const char *name, int name_bytes, const str
 /** The document of a record, into what was initialised. */
 void evd_mongo_wrap(const struct evd_key *key, const struct evd_image *image, bson_t *ret_document);
 
-/** The key of a document that was read, but for the collection. False: it is none of ours. */
-bool evd_mongo_key_of(const bson_t *document, struct evd_key *ret_key);
-
-/** The record in a document that was read, copied to the arena. False: it is none of ours. */
-bool evd_mongo_unwrap(const bson_t *document, struct evd_arena *arena, struct evd_image *ret_image);
-
-/* versions.c */
-
-/** Compares structs that start with an evd_key: by collection, project and id. */
-int evd_mongo_key_order(const void *a, const void *b);
-
-/** Unwrap a document of collection key->in, complete the key and remember the version. False: it is not a record. */
+/** Copy the record in a document to the arena, and set the project and id of *key. False: it is not a record. */
 bool evd_mongo_read_record(struct evd_mongo_txn *txn, const bson_t *document, struct evd_key *key,
                            struct evd_image *ret_image);
-
-/** Append the cheapest filter that has the effect of evd_mongo_guard_append in this transaction. */
-void evd_mongo_write_filter_append(struct evd_mongo_txn *txn, bson_t *to, const struct evd_write *write);
 
 /* get.c, scan.c */
 
@@ -204,6 +186,9 @@ struct evd_store_result evd_mongo_write_all(struct evd_mongo_txn *txn, const str
 
 /** Append the filter that finds what a replacement or deletion is to meet: the record as it was read. */
 void evd_mongo_guard_append(bson_t *to, const struct evd_write *write);
+
+/** Append the cheapest filter that has the effect of evd_mongo_guard_append in this transaction. */
+void evd_mongo_write_filter_append(const struct evd_mongo_txn *txn, bson_t *to, const struct evd_write *write);
 
 /* What the server reported for a list of writes. */
 struct evd_mongo_written {

@@ -97,7 +97,6 @@ static void let_go(struct evd_mongo_txn *txn, const struct evd_mongo *store) {
     if (txn->client != NULL) mongoc_client_pool_push(store->pool, txn->client);
     bson_destroy(&txn->options);
     free(txn->wanted);
-    free(txn->versions);
     free(txn);
 }
 

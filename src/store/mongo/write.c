@@ -40,6 +40,14 @@ void evd_mongo_guard_append(bson_t *to, const struct evd_write *write) {
     bson_append_document_end(to, &condition);
 }
 
+/* A filter on _id alone bypasses the query planner. Only a mongos needs the project, for routing. */
+void evd_mongo_write_filter_append(const struct evd_mongo_txn *txn, bson_t *to, const struct evd_write *write) {
+    if (write->was_read && !((struct evd_mongo *)txn->base.store)->is_sharded)
+        evd_mongo_id_append(to, "_id", 3, &write->key);
+    else
+        evd_mongo_guard_append(to, write);
+}
+
 /* The documents are ours and hold no operators: the driver need not look. */
 static bool stage(struct evd_mongo_txn *txn, mongoc_bulk_operation_t *bulk, const struct evd_write *write,
                   const bson_t *unchecked) {
