@@ -563,5 +563,28 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: budgets", the_store_calls_of_every_command_are_these,
+START_TEST(complete_reads_only_the_answers_that_it_keeps) {
+    house_open(&house, 0);
+    house_furnish(&house, 3, 9);
+    struct reply saved = save_answers(1, 1, NULL, 3, "a");
+    char *members = json_of("'formVersion':1,'answers':[{'question':'q2','value':'b','baseRevision':'%s'}]",
+                            member_of(extraction_answer(&saved, "q2"), "revision"));
+    calls_watch(&house);
+    struct reply completed = extraction_ask(&house, &evd_command_complete, extraction_of_house(&house), 1, 2,
+                                            text_of(&saved, "versionId"), members);
+    ck_assert_int_eq(completed.code, EVD_OK);
+    ck_assert_ptr_nonnull(strstr(calls_watched(&house), "get annotationRevision 2\n"));
+    struct reply session = extraction_read(&house, extraction_of_house(&house), 1);
+    ck_assert_str_eq(member_of(extraction_answer(&session, "q1"), "value"), "a");
+    ck_assert_str_eq(member_of(extraction_answer(&session, "q2"), "value"), "b");
+    reply_done(&session);
+    reply_done(&completed);
+    reply_done(&saved);
+    free(members);
+    house_close(&house);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: budgets", complete_reads_only_the_answers_that_it_keeps,
+              the_store_calls_of_every_command_are_these,
               the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_these)

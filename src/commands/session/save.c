@@ -1,7 +1,7 @@
 /*
  * Save and Complete: one new version of a reviewer's session, the base version's answers with the changes laid over.
  *
- * Save is tolerant; Complete also validates the whole set. Domain page §2.
+ * Save is tolerant; Complete also validates the whole set.
  */
 #include "commands/session/session.h"
 #include "commands/session/taken_back.h"
@@ -21,6 +21,7 @@ struct save {
     struct evd_pins pins; /* as they will be */
     bool touches_elements;
     const struct evd_annotation_revision **pinned; /* all the base holds, in its pins' order; NULL: not needed */
+    bool *skipped;                                 /* of each, whether it is replaced and therefore not read */
     struct evd_answer *base_answers;               /* what they say; NULL with `pinned`: one is lost */
     const bool *below;                             /* of each, whether it goes with an element that is withdrawn */
     struct evd_taken_back taken_back;
@@ -111,8 +112,13 @@ static void want_pinned(struct evd_call *call, struct save *state) {
     state->touches_elements = touches_elements(call, state);
     if (base.count == 0 || (!is_complete(call) && !state->touches_elements)) return;
     state->pinned = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, base.count);
+    state->skipped = EVD_NEW_ARRAY(evd_call_arena(call), bool, base.count);
+    for (size_t i = 0; !state->touches_elements && i < state->changed_count; i++) {
+        const struct evd_pin *replaced = evd_pins_find(base, state->changed[i].context);
+        if (replaced != NULL) state->skipped[replaced - base.items] = true;
+    }
     for (size_t i = 0; i < base.count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, base.items[i].revision, &state->pinned[i]);
+        if (!state->skipped[i]) EVD_WANT(call, ANNOTATION_REVISION, base.items[i].revision, &state->pinned[i]);
 }
 
 static void want_revisions(struct evd_call *call) {
@@ -139,6 +145,7 @@ static void take_base_answers(struct evd_call *call, struct save *state) {
     if (state->pinned == NULL) return;
     struct evd_answer *answers = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_answer, base.count);
     for (size_t i = 0; i < base.count; i++) {
+        if (state->skipped[i]) continue;
         if (state->pinned[i] == NULL) return;
         answers[i] = evd_session_answer_of(state->pinned[i]);
     }
