@@ -53,16 +53,19 @@ struct evd_text evd_text_copy(struct evd_arena *arena, struct evd_text text) {
 }
 
 struct evd_text evd_text_print(struct evd_arena *arena, const char *format, ...) {
-    va_list arguments, again;
+    char scratch[128]; /* most texts fit, and are formatted once */
+    va_list arguments;
     va_start(arguments, format);
-    va_copy(again, arguments);
-    int size = vsnprintf(NULL, 0, format, arguments);
+    int size = vsnprintf(scratch, sizeof scratch, format, arguments);
     va_end(arguments);
     if (size < 0) abort(); /* only a wrong format does this */
-    char *bytes = evd_arena_alloc(arena, (size_t)size + 1);
-    (void)vsnprintf(bytes, (size_t)size + 1, format, again);
-    va_end(again);
-    return (struct evd_text){bytes, (size_t)size};
+    size_t size_bytes = (size_t)size;
+    if (size_bytes < sizeof scratch) return evd_text_copy(arena, (struct evd_text){scratch, size_bytes});
+    char *bytes = evd_arena_alloc(arena, size_bytes + 1);
+    va_start(arguments, format);
+    (void)vsnprintf(bytes, size_bytes + 1, format, arguments);
+    va_end(arguments);
+    return (struct evd_text){bytes, size_bytes};
 }
 
 /* The number of bytes of the sequence that starts with `first` and the range its second byte must be in (RFC 3629 §4).

@@ -205,7 +205,8 @@ static bool read_field(struct decoding *decoding, const struct evd_field *field,
 /* Fields mostly come in the table's order, so the search begins behind the last hit. */
 static const struct evd_field *find_field(const struct evd_type *type, const char *key, size_t *guess) {
     for (size_t tried = 0; tried < type->field_count; tried++) {
-        size_t at = (*guess + tried) % type->field_count;
+        size_t at = *guess + tried;
+        if (at >= type->field_count) at -= type->field_count;
         if (strcmp(type->fields[at].key, key) != 0) continue;
         *guess = at + 1;
         return &type->fields[at];

@@ -31,9 +31,9 @@ void evd_json_write_string(struct evd_text text, struct evd_buffer *to) {
 }
 
 static void write_uuid(evd_uuid uuid, struct evd_buffer *to) {
-    char text[EVD_UUID_TEXT_BYTES + 1];
-    evd_uuid_format(uuid, text);
-    evd_json_write_string(evd_text_from(text), to);
+    char *quoted = (char *)evd_buffer_extend(to, EVD_UUID_TEXT_BYTES + 2);
+    evd_uuid_format(uuid, quoted + 1);
+    quoted[0] = quoted[EVD_UUID_TEXT_BYTES + 1] = '"';
 }
 
 static void write_strings(const struct evd_texts *texts, struct evd_buffer *to) {
@@ -144,7 +144,9 @@ void evd_json_write_members(const struct evd_type *type, const void *from, struc
         if (field->kind == EVD_KIND_BYTES || (absent && field->need == EVD_OPTIONAL)) continue;
         if (is_list(field->kind) && at.list->count == 0 && field->need == EVD_OPTIONAL) continue;
         write_comma(&first, to);
-        evd_buffer_print(to, "\"%s\":", field->key);
+        evd_buffer_add_byte(to, '"');
+        evd_buffer_add_text(to, evd_text_from(field->key));
+        evd_buffer_add_text(to, EVD_TEXT("\":"));
         if (absent || (field->kind == EVD_KIND_NEST && *at.nest == NULL))
             evd_buffer_add_text(to, EVD_TEXT("null"));
         else

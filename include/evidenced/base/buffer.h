@@ -8,6 +8,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 struct evd_arena;
 
@@ -18,13 +19,32 @@ struct evd_buffer {
 };
 
 void evd_buffer_init(struct evd_buffer *buffer, struct evd_arena *arena, size_t expected_bytes);
-void evd_buffer_add(struct evd_buffer *buffer, const void *bytes, size_t size_bytes);
-void evd_buffer_add_byte(struct evd_buffer *buffer, uint8_t byte);
-void evd_buffer_add_text(struct evd_buffer *buffer, struct evd_text text);
 void evd_buffer_print(struct evd_buffer *buffer, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
+/** Enlarge the buffer so that size_bytes more fit. */
+void evd_buffer_grow(struct evd_buffer *buffer, size_t size_bytes);
+
+/* Appending is inline because the codecs do it for every field. */
+
 /** Room for size_bytes more, uninitialised, counted as added. Valid until the next call on the buffer. */
-uint8_t *evd_buffer_extend(struct evd_buffer *buffer, size_t size_bytes);
+static inline uint8_t *evd_buffer_extend(struct evd_buffer *buffer, size_t size_bytes) {
+    if (size_bytes > buffer->capacity_bytes - buffer->size_bytes) evd_buffer_grow(buffer, size_bytes);
+    uint8_t *added = buffer->bytes + buffer->size_bytes;
+    buffer->size_bytes += size_bytes;
+    return added;
+}
+
+static inline void evd_buffer_add(struct evd_buffer *buffer, const void *bytes, size_t size_bytes) {
+    if (size_bytes > 0) memcpy(evd_buffer_extend(buffer, size_bytes), bytes, size_bytes);
+}
+
+static inline void evd_buffer_add_byte(struct evd_buffer *buffer, uint8_t byte) {
+    *evd_buffer_extend(buffer, 1) = byte;
+}
+
+static inline void evd_buffer_add_text(struct evd_buffer *buffer, struct evd_text text) {
+    evd_buffer_add(buffer, text.bytes, text.size_bytes);
+}
 
 /** What was added so far. Borrows; valid until the next call on the buffer. */
 struct evd_text evd_buffer_text(const struct evd_buffer *buffer);

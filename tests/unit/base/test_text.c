@@ -178,6 +178,11 @@ START_TEST(copied_and_printed_texts_are_terminated) {
     struct evd_text print = evd_text_print(&arena, "%s-%d", "x", 5);
     ck_assert_str_eq(print.bytes, "x-5");
     ck_assert_uint_eq(print.size_bytes, 3);
+    for (int width = 1; width <= 300; width++) {
+        print = evd_text_print(&arena, "%*d", width, 7);
+        ck_assert_int_eq((int)print.size_bytes, width);
+        ck_assert_str_eq(print.bytes + width - 1, "7");
+    }
     evd_arena_done(&arena);
 }
 END_TEST
