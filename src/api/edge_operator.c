@@ -11,7 +11,6 @@
 #include "evidenced/store/store.h"
 
 #include <errno.h>
-#include <jansson.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -57,7 +56,6 @@ bool evd_edge_operator(struct evd_edge_request *request, struct evd_edge_reply *
 
 struct backup {
     struct evd_edge_request *request;
-    struct json_t *parsed; /* here, so that it is released whichever way reading is left */
     struct evd_backup_request *asked;
     struct evd_edge_reply *reply;
     int64_t duration_ms;
@@ -103,9 +101,8 @@ static void read_request(void *self) {
     struct evd_arena *arena = &request->exchange->arena;
     struct evd_json_fault fault = {{0}, {0}};
     backup->asked = EVD_NEW(arena, struct evd_backup_request);
-    backup->parsed = evd_json_parse(request->exchange->body, arena, &fault);
-    if (backup->parsed == NULL ||
-        !evd_json_read(&evd_type_backup_request, backup->parsed, arena, backup->asked, &fault)) {
+    const struct json_t *json = evd_json_parse(request->exchange->body, arena, &fault);
+    if (json == NULL || !evd_json_read(&evd_type_backup_request, json, arena, backup->asked, &fault)) {
         backup->reply = refuse_fault(request, &fault);
         return;
     }
@@ -180,7 +177,6 @@ static void run(struct evd_task *task) {
     struct evd_arena *arena = &request->exchange->arena;
     struct backup backup = {.request = request};
     bool within = evd_edge_within(arena, read_request, &backup);
-    json_decref(backup.parsed);
     if (!within || backup.reply != NULL) {
         answer(&backup, within);
         return;

@@ -57,7 +57,7 @@ static bool keys_read(struct evd_jwks *jwks, const json_t *set, char ret_error[E
 }
 
 struct evd_jwks *evd_jwks_new(struct evd_text json, char ret_error[ERROR_BYTES]) {
-    json_t *set = NULL;
+    struct evd_strict_object set = {0};
     enum evd_strict_json parsed = EVD_STRICT_JSON_MALFORMED;
     if (json.size_bytes > EVD_JWKS_BYTES) {
         (void)failed(ret_error, "The key set is larger than 256 KiB.");
@@ -73,8 +73,8 @@ struct evd_jwks *evd_jwks_new(struct evd_text json, char ret_error[ERROR_BYTES])
         return NULL;
     }
     atomic_init(&jwks->references, 1);
-    bool read = keys_read(jwks, set, ret_error);
-    json_decref(set);
+    bool read = keys_read(jwks, set.root, ret_error);
+    evd_strict_object_done(&set);
     if (read) return jwks;
     evd_jwks_unref(jwks);
     return NULL;

@@ -134,7 +134,7 @@ static bool take_jwks_url(struct evd_provider *provider, const json_t *document)
 static bool locate_keys(struct evd_provider *provider) {
     const char *issuer = provider->options.issuer;
     int length = (int)strlen(issuer);
-    json_t *document = NULL;
+    struct evd_strict_object document = {0};
     (void)snprintf(provider->url, sizeof provider->url, "%s", provider->options.source);
     if (strcmp(provider->url, "discover") != 0) return true;
     if (length > 0 && issuer[length - 1] == '/') length--;
@@ -143,8 +143,8 @@ static bool locate_keys(struct evd_provider *provider) {
     struct evd_text body = {provider->body, provider->body_bytes};
     if (evd_strict_json_object(body, JSON_DEPTH, JSON_VALUES, &document) != EVD_STRICT_JSON_OK)
         return fail(provider, "The response is not a JSON object.");
-    bool found = take_jwks_url(provider, document);
-    json_decref(document);
+    bool found = take_jwks_url(provider, document.root);
+    evd_strict_object_done(&document);
     return found;
 }
 

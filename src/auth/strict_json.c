@@ -24,18 +24,23 @@ static bool is_within(struct evd_text text, unsigned most_depth, unsigned most_v
 }
 
 enum evd_strict_json evd_strict_json_object(struct evd_text text, unsigned most_depth, unsigned most_values,
-                                            json_t **ret_object) {
+                                            struct evd_strict_object *ret_object) {
     json_error_t error;
     bool no_memory;
+    struct evd_strict_object object;
     if (!is_within(text, most_depth, most_values)) return EVD_STRICT_JSON_MALFORMED;
-    json_t *value = evd_json_load(text, &error, &no_memory);
-    if (value == NULL) return no_memory ? EVD_STRICT_JSON_NO_MEMORY : EVD_STRICT_JSON_MALFORMED;
-    if (!json_is_object(value)) {
-        json_decref(value);
-        return EVD_STRICT_JSON_MALFORMED;
+    evd_arena_init(&object.arena, SIZE_MAX); /* the text's size and its number of values bound the tree */
+    object.root = evd_json_load(text, &object.arena, &error, &no_memory);
+    if (!json_is_object(object.root)) {
+        evd_strict_object_done(&object);
+        return no_memory ? EVD_STRICT_JSON_NO_MEMORY : EVD_STRICT_JSON_MALFORMED;
     }
-    *ret_object = value;
+    *ret_object = object;
     return EVD_STRICT_JSON_OK;
+}
+
+void evd_strict_object_done(struct evd_strict_object *object) {
+    if (object != NULL) evd_arena_done(&object->arena);
 }
 
 struct evd_text evd_strict_json_text(const json_t *value) {

@@ -49,7 +49,8 @@ static bool split(struct evd_text token, struct parts *ret_parts) {
 }
 
 /* Decode a part and parse it; `malformed` is the refusal when it is no plain object. */
-static enum evd_token_refusal object_of(struct evd_text part, enum evd_token_refusal malformed, json_t **ret_object) {
+static enum evd_token_refusal object_of(struct evd_text part, enum evd_token_refusal malformed,
+                                        struct evd_strict_object *ret_object) {
     uint8_t bytes[DECODED_BYTES];
     size_t size_bytes;
     if (!evd_base64url_decode(part, bytes, sizeof bytes, &size_bytes)) return EVD_TOKEN_ENCODING;
@@ -99,10 +100,10 @@ static enum evd_token_refusal header_judge(const json_t *header, const struct ev
 }
 
 static enum evd_token_refusal header_check(struct evd_text part, const struct evd_jwks *jwks, struct evd_jwk *ret_key) {
-    json_t *header = NULL;
+    struct evd_strict_object header = {0};
     enum evd_token_refusal refusal = object_of(part, EVD_TOKEN_HEADER, &header);
-    if (refusal == EVD_TOKEN_NOT_REFUSED) refusal = header_judge(header, jwks, ret_key);
-    json_decref(header);
+    if (refusal == EVD_TOKEN_NOT_REFUSED) refusal = header_judge(header.root, jwks, ret_key);
+    evd_strict_object_done(&header);
     return refusal;
 }
 
@@ -120,10 +121,10 @@ static enum evd_token_refusal signature_check(const struct parts *parts, const s
 
 static enum evd_token_refusal claims_check(struct evd_text part, const struct evd_token_rules *rules, int64_t now_ms,
                                            struct evd_identity *ret_identity) {
-    json_t *claims = NULL;
+    struct evd_strict_object claims = {0};
     enum evd_token_refusal refusal = object_of(part, EVD_TOKEN_CLAIMS, &claims);
-    if (refusal == EVD_TOKEN_NOT_REFUSED) refusal = evd_token_claims_judge(claims, rules, now_ms, ret_identity);
-    json_decref(claims);
+    if (refusal == EVD_TOKEN_NOT_REFUSED) refusal = evd_token_claims_judge(claims.root, rules, now_ms, ret_identity);
+    evd_strict_object_done(&claims);
     return refusal;
 }
 

@@ -186,12 +186,12 @@ static struct evd_mint_key *key_from(const json_t *jwk) {
 struct evd_mint_key *evd_mint_key_open(const char *path_private, char ret_error[ERROR_BYTES]) {
     char text[KEY_FILE_BYTES];
     size_t size_bytes = 0;
-    json_t *jwk = NULL;
+    struct evd_strict_object jwk = {0};
     struct evd_mint_key *key = NULL;
     if (!file_read(path_private, text, &size_bytes, ret_error)) return NULL;
     if (evd_strict_json_object((struct evd_text){text, size_bytes}, KEY_DEPTH, KEY_VALUES, &jwk) == EVD_STRICT_JSON_OK)
-        key = key_from(jwk);
-    json_decref(jwk);
+        key = key_from(jwk.root);
+    evd_strict_object_done(&jwk);
     OPENSSL_cleanse(text, sizeof text);
     if (key == NULL) (void)failed(ret_error, "The key %s is not a private Ed25519 key in JWK form.", path_private);
     return key;

@@ -287,12 +287,12 @@ static const char *why_not(const json_error_t *error) {
     return code == json_error_numeric_overflow ? " (a number is too large)" : "";
 }
 
-struct json_t *evd_json_parse(struct evd_text text, struct evd_arena *arena, struct evd_json_fault *ret_fault) {
+const struct json_t *evd_json_parse(struct evd_text text, struct evd_arena *arena, struct evd_json_fault *ret_fault) {
     struct reading reading = {.arena = arena, .fault = ret_fault};
     if (!within_bounds(&reading, text)) return NULL;
     json_error_t error;
     bool no_memory;
-    json_t *json = evd_json_load(text, &error, &no_memory);
+    const json_t *json = evd_json_load(text, arena, &error, &no_memory);
     if (json != NULL) return json;
     if (no_memory) evd_arena_exhausted(arena);
     (void)REFUSE(&reading, NULL, "The body is not valid JSON: line %d, column %d%s.", error.line, error.column,

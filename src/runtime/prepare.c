@@ -9,7 +9,6 @@
 
 #include <assert.h>
 #include <endian.h>
-#include <jansson.h>
 #include <sys/mman.h>
 
 static struct evd_outcome malformed(struct evd_call *call, const struct evd_json_fault *fault) {
@@ -105,11 +104,11 @@ static struct evd_outcome parse(struct evd_call *call) {
     if (command->commit == EVD_COMMIT_OPERATION)
         call->made = evd_operation_id(call->ids.project, call->caller, call->command_id);
     if (command->request != NULL && !command->references && command->path != NULL) {
-        call->parsed = evd_json_parse(call->body, call->arena, &fault);
-        if (call->parsed == NULL) return malformed(call, &fault);
+        const struct json_t *json = evd_json_parse(call->body, &call->attempt_arena, &fault);
+        if (json == NULL) return malformed(call, &fault);
         call->request = evd_arena_alloc(call->arena, command->request->size_bytes);
-        if (!evd_json_read(command->request, call->parsed, call->arena, call->request, &fault))
-            return malformed(call, &fault);
+        if (!evd_json_read(command->request, json, call->arena, call->request, &fault)) return malformed(call, &fault);
+        evd_arena_reset(&call->attempt_arena); /* the call may wait in a lane, and the tree is large */
     }
     if (evd_command_is_ledgered(command)) call->digest = digest_of(call);
     return command->parse == NULL ? evd_ok() : command->parse(call);
@@ -117,14 +116,11 @@ static struct evd_outcome parse(struct evd_call *call) {
 
 bool evd_call_prepare(struct evd_call *call) {
     jmp_buf escape;
-    call->parsed = NULL; /* in the call, so that it is released whichever way parse is left */
     call->arena->escape = call->attempt_arena.escape = &escape;
     if (setjmp(escape) == 0)
         call->outcome = parse(call);
     else
         call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY);
-    json_decref(call->parsed);
-    call->parsed = NULL;
     call->arena->escape = call->attempt_arena.escape = NULL;
     return call->outcome.code == EVD_OK;
 }

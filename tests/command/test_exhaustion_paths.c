@@ -15,8 +15,6 @@
 #include "../support/store_fixture.h"
 #include "../support/typist.h"
 
-#include "evidenced/records/json_load.h"
-
 enum { EACH_TIMES = 3, COMMANDS_MOST = 256 };
 
 static struct house house;
@@ -27,23 +25,11 @@ static struct imports imports;
 static unsigned times[COMMANDS_MOST];
 static unsigned long runs, failures;
 
-enum source { ATTEMPT_ARENA, CALL_ARENA, PARSER, SOURCES };
-
-static int64_t parser_fails_at;
-
-static void *fail_or_malloc(size_t size_bytes) {
-    if (parser_fails_at > 0 && --parser_fails_at == 0) return NULL;
-    return malloc(size_bytes);
-}
+/* The JSON parser allocates from the attempt's arena. */
+enum source { ATTEMPT_ARENA, CALL_ARENA, SOURCES };
 
 static int64_t *counter_of(struct evd_call *call, enum source source) {
-    switch (source) {
-    case ATTEMPT_ARENA: return &call->attempt_arena.fail_at;
-    case CALL_ARENA: return &call->arena->fail_at;
-    case PARSER:
-    case SOURCES: break;
-    }
-    return &parser_fails_at;
+    return source == ATTEMPT_ARENA ? &call->attempt_arena.fail_at : &call->arena->fail_at;
 }
 
 /* Asks the same with that allocation failing, of a view in pieces all of them; false when there was none that far. */
@@ -57,7 +43,6 @@ static bool fails_at(struct asked *asked, enum source source, int64_t at) {
     while (asked_piece(twin, &streamed)) {
     }
     bool failed = *counter == 0, wrote = scripted_counts(house.script).landed > landed;
-    parser_fails_at = 0;
     ck_assert_msg((streamed.code == EVD_OUT_OF_MEMORY) == failed, "%s: %s with allocation %lld of %d", name,
                   evd_outcome_entry_of(streamed.code)->name, (long long)at, (int)source);
     ck_assert_msg(!(failed && wrote), "%s wrote without memory", name);
@@ -83,12 +68,10 @@ static void exhaust(struct asked *asked) {
     /* Commands allocate alike on both stores, and each try on MongoDB is a transaction. test_exhaustion.c and
      * test_exhaustion_steps.c fail every allocation there. */
     int64_t stride = evd_store_fixture_is_mongo() ? 7 : 1;
-    evd_json_memory(fail_or_malloc, NULL);
     for (enum source source = ATTEMPT_ARENA; source < SOURCES; source++) {
         for (int64_t at = 1; fails_at(asked, source, at);)
             at += stride;
     }
-    evd_json_memory(NULL, NULL);
 }
 
 static void ask_for(const struct evd_command *command, struct evd_ids ids, evd_uuid who, unsigned id,

@@ -75,9 +75,9 @@ static void expect_reason(const struct evd_json_fault *fault) {
 }
 
 /* evd_json_parse adds bounds to jansson and nothing else. */
-static json_t *parsed(struct evd_text body, struct evd_arena *arena) {
+static const json_t *parsed(struct evd_text body, struct evd_arena *arena) {
     struct evd_json_fault fault = {.message = EVD_TEXT("")};
-    json_t *json = evd_json_parse(body, arena, &fault);
+    const json_t *json = evd_json_parse(body, arena, &fault);
     json_t *plain = json_loadb(body.bytes, body.size_bytes, JSON_REJECT_DUPLICATES, NULL);
     size_t depth = 0, values = plain == NULL ? 0 : values_in(plain, &depth);
     bool fits = plain != NULL && depth <= EVD_LIMIT_JSON_DEPTH && values <= EVD_LIMIT_JSON_VALUES;
@@ -94,10 +94,9 @@ static void expect_same_when_read_again(const struct evd_type *type, const void 
     void *second = evd_arena_alloc(arena, type->size_bytes);
     evd_buffer_init(&out, arena, 256);
     evd_json_write(type, first, &out);
-    json_t *json = evd_json_parse(evd_buffer_text(&out), arena, &fault);
+    const json_t *json = evd_json_parse(evd_buffer_text(&out), arena, &fault);
     EXPECT(json != NULL);
     EXPECT(evd_json_read(type, json, arena, second, &fault));
-    json_decref(json);
     EXPECT(specimen_difference(type, first, second) == NULL);
 }
 
@@ -109,11 +108,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     const struct evd_type *type = named(&input);
     if (type == NULL) type = numbered(&input);
     evd_arena_init(&arena, SPECIMEN_ARENA_BYTES);
-    json_t *json = parsed(input, &arena);
+    const json_t *json = parsed(input, &arena);
     if (json != NULL) {
         void *to = evd_arena_alloc(&arena, type->size_bytes);
         bool taken = evd_json_read(type, json, &arena, to, &fault);
-        json_decref(json);
         if (taken)
             expect_same_when_read_again(type, to, &arena);
         else

@@ -5,12 +5,11 @@
 #include "evidenced/base/random.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/records/dictionary.h"
-#include "evidenced/records/json_load.h"
+#include "evidenced/records/json.h"
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/mongo.h"
 
 #include <jansson.h>
-#include <malloc.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -149,21 +148,17 @@ struct bench_asker bench_inside_asker(struct bench_inside *inside) {
     return (struct bench_asker){.self = inside, .ask = ask};
 }
 
-/* Memory. Parsed JSON is the one thing of a call that is outside its arenas. */
+/* Memory. */
 
-static size_t json_held_bytes, json_most_bytes;
-
-static void *json_take(size_t size_bytes) {
-    void *memory = malloc(size_bytes);
-    if (memory == NULL) return NULL;
-    json_held_bytes += malloc_usable_size(memory);
-    if (json_held_bytes > json_most_bytes) json_most_bytes = json_held_bytes;
-    return memory;
-}
-
-static void json_give_back(void *memory) {
-    json_held_bytes -= malloc_usable_size(memory);
-    free(memory);
+/* The parsed tree is freed before the first attempt. */
+static size_t tree_bytes(struct evd_text body) {
+    struct evd_json_fault fault;
+    struct evd_arena arena;
+    evd_arena_init(&arena, SIZE_MAX);
+    if (evd_json_parse(body, &arena, &fault) == NULL) bench_fail("a body is not JSON");
+    size_t size_bytes = arena.held_bytes;
+    evd_arena_done(&arena);
+    return size_bytes;
 }
 
 struct bench_memory bench_inside_memory(struct bench_inside *inside, const struct bench_project *project,
@@ -173,15 +168,13 @@ struct bench_memory bench_inside_memory(struct bench_inside *inside, const struc
     bench_session_path(project, study, verb, path);
     bench_author_write(author);
     bench_asked_init(&waiting.asked, inside, path, author->number, wake);
-    json_held_bytes = json_most_bytes = 0;
-    evd_json_memory(json_take, json_give_back);
-    ask_and_wait(&waiting, bench_author_condition(author, etag), (struct evd_text){author->body, author->body_bytes});
-    evd_json_memory(NULL, NULL);
+    struct evd_text body = {author->body, author->body_bytes};
+    ask_and_wait(&waiting, bench_author_condition(author, etag), body);
     bench_author_keep(author, waiting.asked.call.receipt);
     struct bench_memory memory = {.body_bytes = author->body_bytes,
                                   .call_bytes = waiting.asked.arena.held_bytes,
                                   .attempt_bytes = waiting.asked.call.attempt_arena.held_bytes,
-                                  .json_bytes = json_most_bytes};
+                                  .json_bytes = tree_bytes(body)};
     bench_asked_release(&waiting.asked);
     return memory;
 }

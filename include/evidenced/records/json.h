@@ -21,10 +21,10 @@ struct evd_json_fault {
 
 /**
  * Parse UTF-8 JSON within the bounds of limits.h (depth, number of values), which are checked before anything is
- * allocated; duplicate members, NUL in strings and trailing bytes are refused. The result is owned by the caller
- * (json_decref). NULL and *ret_fault on refusal. Memory that runs out leaves by the arena's escape, the parser's too.
+ * allocated; duplicate members, NUL in strings and trailing bytes are refused. The result lives in the arena and must
+ * not be passed to json_decref. NULL and *ret_fault on refusal. Memory that runs out leaves by the arena's escape.
  */
-struct json_t *evd_json_parse(struct evd_text text, struct evd_arena *arena, struct evd_json_fault *ret_fault);
+const struct json_t *evd_json_parse(struct evd_text text, struct evd_arena *arena, struct evd_json_fault *ret_fault);
 
 /**
  * Read an object into a zeroed struct of that type. False and *ret_fault when it does not fit; *ret_struct is then in

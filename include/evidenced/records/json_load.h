@@ -1,23 +1,27 @@
 /*
- * jansson, safe from memory that runs out. By itself it goes on without the bytes of a token that it has no memory for:
- * a shortened answer, a wrong number or a fault of the text may come of it, or the end of the process (an assertion on
- * what stands behind a backslash).
+ * Parsing with jansson into an arena.
+ *
+ * This saves a malloc and a free for every value, and ends the parse when memory runs out. jansson itself would go on
+ * without the bytes of a token, and could return a shortened answer or a wrong number, or fail an assertion.
  */
 #ifndef EVIDENCED_RECORDS_JSON_LOAD_H
 #define EVIDENCED_RECORDS_JSON_LOAD_H
 
 #include "evidenced/base/text.h"
 
+struct evd_arena;
 struct json_t;
 struct json_error_t;
 
 /**
- * Parse a text; duplicate members are refused. The result is owned by the caller (json_decref). NULL when it is
- * refused, with *ret_error, or when memory ran out, with *ret_no_memory. Any thread.
+ * Parse a text; duplicate members are refused. The result lives in the arena: never change it or pass it to
+ * json_decref. NULL when the text is refused, with *ret_error, or when the arena is exhausted, with *ret_no_memory; the
+ * arena's escape is not used. Any thread.
  */
-struct json_t *evd_json_load(struct evd_text text, struct json_error_t *ret_error, bool *ret_no_memory);
+const struct json_t *evd_json_load(struct evd_text text, struct evd_arena *arena, struct json_error_t *ret_error,
+                                   bool *ret_no_memory);
 
-/** For tests: where jansson's memory comes from from now on; NULLs: malloc and free. Not while anybody parses. */
-void evd_json_memory(void *(*take_from)(size_t size_bytes), void (*give_back_to)(void *memory));
+/** For tests: called before each of the parser's allocations, which fails on false. NULL: none. Not during a parse. */
+void evd_json_intercept(bool (*may_allocate)(void));
 
 #endif

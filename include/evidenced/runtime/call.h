@@ -154,7 +154,6 @@ struct evd_call {
     /* The runtime's own. */
     struct evd_runtime *runtime;
     struct evd_invocation *outer; /* while a nested command runs: see evd_call_exchange */
-    struct json_t *parsed;        /* the body, only while it is being read */
     bool conflicted;              /* the attempt lost a race and is to be run again */
     struct evd_task task;         /* when it can go on again */
     evd_uuid lane_studies[EVD_COMMAND_LANES];

@@ -439,8 +439,8 @@ END_TEST
 
 static long allocations_left;
 
-static void *limited_malloc(size_t size_bytes) {
-    return allocations_left-- > 0 ? malloc(size_bytes) : NULL;
+static bool has_allocation_left(void) {
+    return allocations_left-- > 0;
 }
 
 START_TEST(a_token_is_never_accepted_and_nothing_leaks_when_memory_runs_out) {
@@ -448,7 +448,7 @@ START_TEST(a_token_is_never_accepted_and_nothing_leaks_when_memory_runs_out) {
     char token[FORGE_TOKEN_BYTES], error[256];
     long needed = 0;
     plain_token(FORGE_ED, token);
-    evd_json_memory(limited_malloc, free);
+    evd_json_intercept(has_allocation_left);
     enum evd_token_refusal refusal = EVD_TOKEN_NO_MEMORY;
     for (; refusal != EVD_TOKEN_NOT_REFUSED; needed++) {
         ck_assert_int_lt(needed, 1000);
@@ -463,7 +463,7 @@ START_TEST(a_token_is_never_accepted_and_nothing_leaks_when_memory_runs_out) {
         allocations_left = i;
         again = evd_jwks_new(evd_text_from(forge_jwks), error);
     }
-    evd_json_memory(NULL, NULL);
+    evd_json_intercept(NULL);
     evd_jwks_unref(again);
     evd_jwks_unref(jwks);
 }

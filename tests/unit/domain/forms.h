@@ -30,7 +30,7 @@ static inline json_t *quoted(const char *text) {
     for (char *at = bytes; *at != '\0'; at++)
         if (*at == '\'') *at = '"';
     struct evd_json_fault fault = {.message = EVD_TEXT("")};
-    json_t *parsed = evd_json_parse((struct evd_text){bytes, json.size_bytes}, &arena, &fault);
+    json_t *parsed = json_deep_copy(evd_json_parse((struct evd_text){bytes, json.size_bytes}, &arena, &fault));
     ck_assert_msg(parsed != NULL, "%s: " EVD_TEXT_FMT, text, EVD_TEXT_ARG(fault.message));
     return parsed;
 }
@@ -74,7 +74,7 @@ static inline const char *summary_of(const struct evd_errors *errors) {
 static inline json_t *members_of(const struct evd_error *error) {
     struct evd_json_fault fault = {.message = EVD_TEXT("")};
     struct evd_text object = evd_text_print(&arena, "{" EVD_TEXT_FMT "}", EVD_TEXT_ARG(error->members));
-    json_t *members = evd_json_parse(object, &arena, &fault);
+    json_t *members = json_deep_copy(evd_json_parse(object, &arena, &fault));
     ck_assert_msg(members != NULL, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(object), EVD_TEXT_ARG(fault.message));
     return members;
 }

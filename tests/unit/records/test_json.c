@@ -31,13 +31,12 @@ static json_t *loaded(struct evd_text text) {
     return json;
 }
 
-/* A fresh struct of the type, read; the parsed tree is gone by then. */
+/* A fresh struct of the type, read from the text. */
 static void *read_back(const struct evd_type *type, struct evd_text text) {
     struct evd_json_fault fault = {.message = EVD_TEXT("")};
     void *to = evd_arena_alloc(&arena, type->size_bytes);
-    json_t *json = evd_json_parse(text, &arena, &fault);
+    const json_t *json = evd_json_parse(text, &arena, &fault);
     bool good = json != NULL && evd_json_read(type, json, &arena, to, &fault);
-    json_decref(json);
     ck_assert_msg(good, EVD_TEXT_FMT ": " EVD_TEXT_FMT " in " EVD_TEXT_FMT, EVD_TEXT_ARG(fault.pointer),
                   EVD_TEXT_ARG(fault.message), EVD_TEXT_ARG(text));
     return to;

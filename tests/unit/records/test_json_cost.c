@@ -1,6 +1,6 @@
 /*
  * What a JSON body may cost: depth and number of values are bounded before the parser takes memory, and memory that
- * runs out ends the read without a leak.
+ * runs out ends the read.
  */
 #include "../../support/test.h"
 #include "evidenced/base/buffer.h"
@@ -11,7 +11,6 @@
 #include "specimen.h"
 
 #include <jansson.h>
-#include <malloc.h>
 
 static struct evd_arena arena;
 
@@ -20,31 +19,30 @@ static void arena_renew(void) {
     evd_arena_init(&arena, SPECIMEN_ARENA_BYTES);
 }
 
-/* jansson's memory, counted, and failing at will. */
+/* jansson's allocations, counted, and failing at will. */
 static struct {
-    size_t taken, held, bytes, most_bytes;
+    size_t taken;
     size_t fail_at; /* 0: never */
 } memory;
 
-static void *counted_malloc(size_t size_bytes) {
-    if (++memory.taken == memory.fail_at) return NULL;
-    void *taken = malloc(size_bytes);
-    if (taken == NULL) return NULL;
-    memory.held++;
-    memory.bytes += malloc_usable_size(taken);
-    if (memory.bytes > memory.most_bytes) memory.most_bytes = memory.bytes;
-    return taken;
-}
-
-static void counted_free(void *taken) {
-    if (taken != NULL) memory.held--;
-    memory.bytes -= malloc_usable_size(taken);
-    free(taken);
+static bool count_allocation(void) {
+    return ++memory.taken != memory.fail_at;
 }
 
 static void count_memory(void) {
-    memory.taken = memory.held = memory.bytes = memory.most_bytes = memory.fail_at = 0;
-    evd_json_memory(counted_malloc, counted_free);
+    memory.taken = memory.fail_at = 0;
+    evd_json_intercept(count_allocation);
+}
+
+/* The size of the arena that parsing needs. */
+static size_t cost_bytes(struct evd_text text, bool is_valid) {
+    struct evd_json_fault fault;
+    struct evd_arena own;
+    evd_arena_init(&own, SIZE_MAX);
+    ck_assert((evd_json_parse(text, &own, &fault) != NULL) == is_valid);
+    size_t size_bytes = own.held_bytes;
+    evd_arena_done(&own);
+    return size_bytes;
 }
 
 /* A megabyte of the same few bytes, behind a beginning. */
@@ -83,17 +81,14 @@ START_TEST(colons_do_not_hide_values) {
         count_memory();
         arena_renew();
         ck_assert_ptr_null(evd_json_parse(repeated("[", bodies[i]), &arena, &fault));
-        ck_assert_msg(memory.most_bytes < 4096, "%s: %zu bytes", bodies[i], memory.most_bytes);
-        ck_assert_uint_eq(memory.held, 0);
+        ck_assert_msg(memory.taken < 16, "%s: %zu allocations", bodies[i], memory.taken);
     }
 }
 END_TEST
 
 static bool parses(struct evd_text text) {
     struct evd_json_fault fault;
-    json_t *json = evd_json_parse(text, &arena, &fault);
-    json_decref(json);
-    return json != NULL;
+    return evd_json_parse(text, &arena, &fault) != NULL;
 }
 
 static struct evd_text nested(size_t depth, const char *open, const char *inside, const char *shut) {
@@ -164,24 +159,17 @@ START_TEST(as_many_values_as_the_limit_says_are_taken_and_one_more_is_not) {
 END_TEST
 
 START_TEST(the_costliest_body_that_is_taken_stays_below_32_megabytes) {
-    struct evd_json_fault fault;
     static const char *const dear[] = {"{}", "[]", "{\"a\":1}", "{\"a\":{}}", "\"\""};
     for (size_t i = 0; i < sizeof dear / sizeof *dear; i++) {
         size_t values = i < 2 || i == 4 ? 1 : 2;
         arena_renew();
-        count_memory();
-        json_t *json = evd_json_parse(units((EVD_LIMIT_JSON_VALUES - 1) / values, dear[i], 0), &arena, &fault);
-        ck_assert_ptr_nonnull(json);
-        ck_assert_msg(memory.most_bytes < 32 * EVD_MIB, "%s: %zu bytes", dear[i], memory.most_bytes);
-        json_decref(json);
-        ck_assert_uint_eq(memory.held, 0);
+        size_t size_bytes = cost_bytes(units((EVD_LIMIT_JSON_VALUES - 1) / values, dear[i], 0), true);
+        ck_assert_msg(size_bytes < 32 * EVD_MIB, "%s: %zu bytes", dear[i], size_bytes);
     }
 }
 END_TEST
 
-/* It would take minutes if each value that is given back were looked for among all. */
-START_TEST(a_mistake_behind_as_many_values_as_may_be_is_refused_as_soon_as_any) {
-    struct evd_json_fault fault;
+START_TEST(a_syntax_error_after_the_most_values_is_refused_within_32_megabytes) {
     static const char *const ends[] = {"", ",]", ",\"a", "}"};
     for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
         arena_renew();
@@ -189,9 +177,8 @@ START_TEST(a_mistake_behind_as_many_values_as_may_be_is_refused_as_soon_as_any) 
         struct evd_text body = units(EVD_LIMIT_JSON_VALUES - 2, "\"\"", 0);
         body.size_bytes--;
         body = evd_text_print(&arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(body), ends[i]);
-        ck_assert_ptr_null(evd_json_parse(body, &arena, &fault));
-        ck_assert_uint_gt(memory.taken, EVD_LIMIT_JSON_VALUES); /* it was built, and given back */
-        ck_assert_uint_eq(memory.held, 0);
+        ck_assert_uint_lt(cost_bytes(body, false), 32 * EVD_MIB);
+        ck_assert_uint_gt(memory.taken, EVD_LIMIT_JSON_VALUES); /* the tree was built */
     }
 }
 END_TEST
@@ -206,7 +193,7 @@ static struct evd_text sample_text(uint64_t seed) {
     return evd_buffer_text(&out);
 }
 
-START_TEST(a_parser_without_memory_escapes_at_every_allocation_and_leaks_nothing) {
+START_TEST(a_parser_without_memory_escapes_at_every_allocation) {
     jmp_buf escape;
     struct evd_json_fault fault;
     volatile size_t at = 0;
@@ -217,11 +204,10 @@ START_TEST(a_parser_without_memory_escapes_at_every_allocation_and_leaks_nothing
         memory.fail_at = ++at;
         arena.escape = &escape;
         if (setjmp(escape) == 0) {
-            json_t *json = evd_json_parse(text, &arena, &fault);
+            const json_t *json = evd_json_parse(text, &arena, &fault);
             ck_assert_msg(json != NULL && memory.taken < at, "allocation %zu failed and nobody said so", at);
-            json_decref(json);
         }
-        ck_assert_msg(memory.held == 0, "allocation %zu failed: %zu blocks leaked", at, memory.held);
+        ck_assert_ptr_eq(arena.escape, &escape);
     } while (memory.taken >= at);
     memory.fail_at = 0;
     ck_assert_uint_gt(at, 50);
@@ -233,7 +219,7 @@ START_TEST(an_arena_without_memory_ends_the_read_at_every_allocation) {
     volatile int64_t escapes = 0;
     struct evd_json_fault fault;
     arena_renew();
-    json_t *json = evd_json_parse(sample_text(6), &arena, &fault);
+    const json_t *json = evd_json_parse(sample_text(6), &arena, &fault);
     ck_assert_ptr_nonnull(json);
     for (volatile int64_t at = 1; at <= escapes + 1; at++) {
         struct evd_arena small;
@@ -248,35 +234,25 @@ START_TEST(an_arena_without_memory_ends_the_read_at_every_allocation) {
         }
         evd_arena_done(&small);
     }
-    json_decref(json);
     ck_assert_int_gt(escapes, 10);
 }
 END_TEST
 
-/* Parses with an arena that has no room for the refusal; did it end the attempt? */
-static bool escapes_from(struct evd_text body) {
-    jmp_buf escape;
-    struct evd_arena small;
-    struct evd_json_fault fault;
-    evd_arena_init(&small, SPECIMEN_ARENA_BYTES);
-    small.escape = &escape;
-    small.fail_at = 1;
-    if (setjmp(escape) != 0) {
-        evd_arena_done(&small);
-        return true;
-    }
-    ck_assert_ptr_null(evd_json_parse(body, &small, &fault));
-    evd_arena_done(&small);
-    return false;
-}
-
-START_TEST(a_refusal_without_memory_leaks_nothing) {
-    static const struct evd_text bodies[] = {EVD_TEXT_INIT("[1,2"), EVD_TEXT_INIT("{\"a\":1,\"a\":1}")};
-    for (size_t i = 0; i < sizeof bodies / sizeof *bodies; i++) {
-        count_memory();
-        ck_assert(escapes_from(bodies[i]));
-        ck_assert_uint_eq(memory.held, 0);
-    }
+/* Otherwise jansson would keep allocating from an arena that is gone. */
+START_TEST(jansson_uses_the_heap_again_after_a_parse_that_ran_out_of_memory) {
+    json_error_t error;
+    bool no_memory = false;
+    arena_renew();
+    count_memory();
+    memory.fail_at = 3;
+    ck_assert_ptr_null(evd_json_load(EVD_TEXT("{\"a\":[1,2]}"), &arena, &error, &no_memory));
+    ck_assert(no_memory);
+    evd_arena_done(&arena);
+    json_t *other = json_pack("{s:i}", "a", 1);
+    ck_assert_int_eq(json_integer_value(json_object_get(other, "a")), 1);
+    ck_assert_uint_eq(memory.taken, 3);
+    ck_assert_uint_eq(arena.held_bytes, 0);
+    json_decref(other);
 }
 END_TEST
 
@@ -285,6 +261,7 @@ EVD_TEST_MAIN("records: what a JSON body may cost", a_megabyte_of_nothing_is_ref
               brackets_in_strings_are_no_depth_and_commas_in_them_no_values,
               as_many_values_as_the_limit_says_are_taken_and_one_more_is_not,
               the_costliest_body_that_is_taken_stays_below_32_megabytes,
-              a_mistake_behind_as_many_values_as_may_be_is_refused_as_soon_as_any,
-              a_parser_without_memory_escapes_at_every_allocation_and_leaks_nothing,
-              an_arena_without_memory_ends_the_read_at_every_allocation, a_refusal_without_memory_leaks_nothing)
+              a_syntax_error_after_the_most_values_is_refused_within_32_megabytes,
+              a_parser_without_memory_escapes_at_every_allocation,
+              an_arena_without_memory_ends_the_read_at_every_allocation,
+              jansson_uses_the_heap_again_after_a_parse_that_ran_out_of_memory)

@@ -20,10 +20,9 @@ static void arena_renew(void) {
 enum answer { TAKEN, NOT_PARSED, NOT_READ };
 
 static enum answer answer_to(const struct evd_type *type, struct evd_text text, struct evd_json_fault *ret_fault) {
-    json_t *json = evd_json_parse(text, &arena, ret_fault);
+    const json_t *json = evd_json_parse(text, &arena, ret_fault);
     if (json == NULL) return NOT_PARSED;
     bool good = evd_json_read(type, json, &arena, evd_arena_alloc(&arena, type->size_bytes), ret_fault);
-    json_decref(json);
     return good ? TAKEN : NOT_READ;
 }
 

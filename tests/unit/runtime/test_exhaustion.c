@@ -135,12 +135,10 @@ START_TEST(a_view_that_runs_out_of_memory_at_any_allocation_is_OutOfMemory) {
 }
 END_TEST
 
-/* The parser's own memory comes from malloc. */
 static int64_t parser_fails_at;
 
-static void *fail_or_malloc(size_t size_bytes) {
-    if (parser_fails_at > 0 && --parser_fails_at == 0) return NULL;
-    return malloc(size_bytes);
+static bool parser_may_allocate(void) {
+    return parser_fails_at == 0 || --parser_fails_at > 0;
 }
 
 /* Long enough that the parser's buffer for a token grows, which jansson does not notice when it fails; and quoted. */
@@ -153,12 +151,12 @@ START_TEST(a_parser_that_runs_out_of_memory_at_any_allocation_is_OutOfMemory_and
     int64_t at = 0;
     do {
         struct asked *asked = asked_new(&house, &evd_command_save, session_ids(&house), person(1), command_id(1), body);
-        evd_json_memory(fail_or_malloc, NULL);
+        evd_json_intercept(parser_may_allocate);
         parser_fails_at = ++at;
         asked_go(asked);
         bool failed = parser_fails_at == 0;
         parser_fails_at = 0;
-        evd_json_memory(NULL, NULL);
+        evd_json_intercept(NULL);
         struct reply reply = asked_end(asked);
         code = reply.code;
         ck_assert_msg(code == (failed ? EVD_OUT_OF_MEMORY : EVD_OK), "allocation %lld: %d", (long long)at, (int)code);
