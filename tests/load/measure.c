@@ -95,6 +95,25 @@ static void measure_sessions(struct bench *bench, const char *kind, unsigned cli
     free(outer.authors);
 }
 
+/* Without a baseline, whose flushes and compactions would run on into the daemon's rounds. */
+static void measure_alone(struct bench *bench, const char *name, enum bench_verb verb, bool one_study) {
+    enum { CLIENTS = 10 };
+    struct sessions sessions;
+    struct bench_result results[BENCH_SIDES];
+    if (!bench_wants(bench->setting, name)) return;
+    sessions_begin(&sessions, &bench->http, &bench->outer, CLIENTS, one_study,
+                   verb == BENCH_SAVE ? BENCH_CHANGED : BENCH_QUESTIONS);
+    struct bench_fleet *fleet = bench_fleet_new(
+        bench->process, CLIENTS, bench_writers(&bench->outer, sessions.authors, sessions.studies, CLIENTS, verb));
+    struct bench_side side = bench_fleet_side(fleet);
+    bench_compare(&side, 1, bench->setting->rounds, bench->setting->seconds, results);
+    row(name, "", results[0].round.rate, "1/s", NAN);
+    row(name, "-p99", results[0].round.p99_us / 1000, "ms", NAN);
+    row(name, "-cpu", results[0].round.cpu_us, "us", NAN);
+    bench_fleet_free(fleet);
+    free(sessions.authors);
+}
+
 /* Autosaves. */
 
 /* The draft of the one whose store calls are the floor holds as much as those of the others soon do. */
@@ -231,6 +250,9 @@ static void measure_memory(struct bench *bench, unsigned changed) {
 
 static void measure_all(struct bench *bench) {
     static const unsigned connections[] = {1, 10, 64}, reviewers[] = {1, 2, 5, 10};
+    measure_alone(bench, "alone-save-many", BENCH_SAVE, false);
+    measure_alone(bench, "alone-save-one", BENCH_SAVE, true);
+    measure_alone(bench, "alone-complete", BENCH_COMPLETE, false);
     for (size_t i = 0; i < 3; i++)
         measure_sessions(bench, "save-many", connections[i], BENCH_SAVE, false, "save-runtime");
     for (size_t i = 0; i < 3; i++)
