@@ -110,7 +110,7 @@ static bool pinned_image(const rocksdb_pinnableslice_t *value, struct evd_image 
 
 /* At most EVD_SESSION_BATCH writes. */
 static struct evd_store_result batch_stage(struct staging *staging, const struct evd_write *writes, size_t count) {
-    struct evd_key unread[EVD_SESSION_BATCH];
+    struct evd_key unread[EVD_SESSION_BATCH] = {0};
     size_t unread_count = 0;
     for (size_t i = 0; i < count; i++)
         if (!writes[i].was_read) unread[unread_count++] = writes[i].key;
