@@ -52,7 +52,7 @@ spec:
               app.kubernetes.io/instance: evidenced
       containers:
         - name: evidenced
-          image: evidenced:0.1.0
+          image: evidenced:0.3.0
           envFrom:
             - configMapRef:
                 name: evidenced
