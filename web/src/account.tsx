@@ -8,15 +8,20 @@ import { Card, ErrorNote, Loaded, Page } from './ui/layout';
 type Me = AnswerOf<OperationOf<'/v1/me', 'get'>>;
 export type User = { client: Client; me: Me };
 
-export const loadMe = async (client: Client): Promise<Me> => ok(await client.reads.get('/v1/me', {}, { patienceMs: 15_000 })).value;
+export const loadMe = async (client: Client): Promise<Me> =>
+  ok(await client.reads.get('/v1/me', {}, { patienceMs: 15_000 })).value;
 
 /** A name is stored only when its owner submits it. */
 export function NameField({ me }: { me: Me }) {
-  const name = useLoad(async () => me.name ?? me.suggestedName ?? await providerName() ?? '');
+  const name = useLoad(async () => me.name ?? me.suggestedName ?? (await providerName()) ?? '');
   return (
-    <Loaded from={name}>{value =>
-      <Field label="Your name" hint="As your colleagues will see it."><input name="person" required autocomplete="name" defaultValue={value} /></Field>
-    }</Loaded>
+    <Loaded from={name}>
+      {(value) => (
+        <Field label="Your name" hint="As your colleagues will see it.">
+          <input name="person" required autocomplete="name" defaultValue={value} />
+        </Field>
+      )}
+    </Loaded>
   );
 }
 
@@ -29,12 +34,24 @@ export function SignInPage({ error }: { error: unknown }) {
   return (
     <main class="welcome">
       <img src="icon.svg" alt="" width={52} height={52} />
-      <Page title="Welcome to evidenced" lead={invited ? 'Sign in to accept your invitation.' : 'Screen, extract and reconcile a systematic review together.'}>
+      <Page
+        title="Welcome to evidenced"
+        lead={
+          invited ? 'Sign in to accept your invitation.' : 'Screen, extract and reconcile a systematic review together.'
+        }
+      >
         <Card>
           <ErrorNote error={error instanceof Failure ? error.message : error} />
-          {hasProvider() ? <Button kind="primary" onClick={signIn}>Sign in</Button> : (
-            <Form submit="Sign in" onSubmit={data => signInWithToken(textOf(data, 'token'))}>
-              <Field label="Access token" hint="This server has no sign-in provider. Its operator can give you a token.">
+          {hasProvider() ? (
+            <Button kind="primary" onClick={signIn}>
+              Sign in
+            </Button>
+          ) : (
+            <Form submit="Sign in" onSubmit={(data) => signInWithToken(textOf(data, 'token'))}>
+              <Field
+                label="Access token"
+                hint="This server has no sign-in provider. Its operator can give you a token."
+              >
                 <input name="token" type="password" required autocomplete="off" />
               </Field>
             </Form>
@@ -47,13 +64,33 @@ export function SignInPage({ error }: { error: unknown }) {
 
 export function AccountPage(user: User) {
   const navigate = useNavigate();
-  const erase = () => user.client.people.erase(user.me.id).then(bodyOf).then(() => location.reload());
+  const erase = () =>
+    user.client.people
+      .erase(user.me.id)
+      .then(bodyOf)
+      .then(() => location.reload());
   return (
-    <Page title="Account" lead={<>Your id is <code>{user.me.id}</code></>} actions={<Button onClick={signOut}>Sign out</Button>}>
-      <Card><Form inline submit="Save" onSubmit={data => saveName(user, data).then(() => navigate('#/'))}><NameField me={user.me} /></Form></Card>
+    <Page
+      title="Account"
+      lead={
+        <>
+          Your id is <code>{user.me.id}</code>
+        </>
+      }
+      actions={<Button onClick={signOut}>Sign out</Button>}
+    >
+      <Card>
+        <Form inline submit="Save" onSubmit={(data) => saveName(user, data).then(() => navigate('#/'))}>
+          <NameField me={user.me} />
+        </Form>
+      </Card>
       <Card title="Personal data">
         <p>Erasing removes your name and email address. Your votes and answers stay, under your id.</p>
-        <div class="row"><Button confirm="Erase your name and email address?" onClick={erase}>Erase my name and address</Button></div>
+        <div class="row">
+          <Button confirm="Erase your name and email address?" onClick={erase}>
+            Erase my name and address
+          </Button>
+        </div>
       </Card>
     </Page>
   );

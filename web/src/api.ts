@@ -12,7 +12,9 @@ const MESSAGES: Record<string, string> = {
 
 export class Failure extends Error {
   constructor(readonly result: Outcome) {
-    super(result.detail ?? result.problem?.detail ?? MESSAGES[result.outcome] ?? 'The server sent an unexpected response.');
+    super(
+      result.detail ?? result.problem?.detail ?? MESSAGES[result.outcome] ?? 'The server sent an unexpected response.',
+    );
   }
 }
 
@@ -28,8 +30,13 @@ export function bodyOf<T>(fate: Awaited<ReturnType<Client['notices']['markRead']
 }
 
 /** The problem behind `error`, if it has this outcome. */
-export function problemOf<O extends AnyProblem['outcome']>(error: unknown, outcome: O): Extract<AnyProblem, { outcome: O }> | null {
-  return error instanceof Failure && error.result.outcome === outcome ? error.result as Extract<AnyProblem, { outcome: O }> : null;
+export function problemOf<O extends AnyProblem['outcome']>(
+  error: unknown,
+  outcome: O,
+): Extract<AnyProblem, { outcome: O }> | null {
+  return error instanceof Failure && error.result.outcome === outcome
+    ? (error.result as Extract<AnyProblem, { outcome: O }>)
+    : null;
 }
 
 export function nullIfMissing(error: unknown): null {
@@ -46,10 +53,14 @@ type Item<T> = T extends { items: (infer I)[] } ? I : never;
 type Readable = Relative<PathOf<'get'>>;
 
 export class ProjectApi {
-  constructor(readonly client: Client, readonly project: string) {}
+  constructor(
+    readonly client: Client,
+    readonly project: string,
+  ) {}
 
   async get<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>): Promise<AnswerOf<Operation<P, 'get'>>> {
-    return ok(await this.client.reads.get(this.#template(path), this.#request(ids, { query }), { patienceMs: 15_000 })).value;
+    return ok(await this.client.reads.get(this.#template(path), this.#request(ids, { query }), { patienceMs: 15_000 }))
+      .value;
   }
 
   /** Every item of a list that is known to be short. */
@@ -61,15 +72,20 @@ export class ProjectApi {
 
   /** Repeating a command whose response was lost reuses its idempotency key. */
   async post<P extends Relative<PathOf<'post'>>>(
-    path: P, ids: Ids<P>, body?: RequestOf<Operation<P, 'post'>>['body'],
+    path: P,
+    ids: Ids<P>,
+    body?: RequestOf<Operation<P, 'post'>>['body'],
   ): Promise<AnswerOf<Operation<P, 'post'>>> {
     const intent = `${this.project} ${path} ${JSON.stringify(ids)}`;
-    return ok(await this.client.commands.send('post', this.#template(path), this.#request(ids, { body }), { intent })).receipt;
+    return ok(await this.client.commands.send('post', this.#template(path), this.#request(ids, { body }), { intent }))
+      .receipt;
   }
 
   /** Rejects if the download is cut off. */
   async file<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>): Promise<Blob> {
-    return new Response(ok(await this.client.exports.open(this.#template(path), this.#request(ids, { query }))).body).blob();
+    return new Response(
+      ok(await this.client.exports.open(this.#template(path), this.#request(ids, { query }))).body,
+    ).blob();
   }
 
   async questions(form: string, formVersion: number): Promise<Schemas['Question'][]> {
@@ -77,12 +93,18 @@ export class ProjectApi {
     return version ? (await this.get('/forms/{form}/versions/{version}', { form, version })).questions : [];
   }
 
-  async follow(operation: string, onProgress?: (view: Schemas['OperationView']) => void): Promise<Schemas['OperationView']> {
+  async follow(
+    operation: string,
+    onProgress?: (view: Schemas['OperationView']) => void,
+  ): Promise<Schemas['OperationView']> {
     return ok(await this.client.operations.follow(this.project, operation, { onProgress })).operation;
   }
 
   /** Waits for an operation, and rejects unless it succeeds. */
-  async succeeded(operation: string, onProgress?: (view: Schemas['OperationView']) => void): Promise<Schemas['OperationView']> {
+  async succeeded(
+    operation: string,
+    onProgress?: (view: Schemas['OperationView']) => void,
+  ): Promise<Schemas['OperationView']> {
     const view = await this.follow(operation, onProgress);
     if (view.status !== 'succeeded') throw new Error(`The operation did not finish: ${view.refusal}.`);
     return view;
@@ -90,7 +112,7 @@ export class ProjectApi {
 
   // The public signatures have checked these; the compiler cannot follow a path through the concatenation.
   #template(path: string): never {
-    return PROJECT + path as never;
+    return (PROJECT + path) as never;
   }
 
   #request(ids: object, rest: object = {}): never {

@@ -15,7 +15,7 @@ export const hasProvider = (): boolean => provider !== null;
 /** Finishes a sign-in that the URL carries, and removes it from the address bar. Returns whether somebody is signed in. */
 export async function resumeSession(): Promise<boolean> {
   if (!isSecureContext) throw new Error('The console must be served over HTTPS, except on localhost.');
-  const settings = await (await fetch('settings.json')).json() as Settings;
+  const settings = (await (await fetch('settings.json')).json()) as Settings;
   const [route, linkedToken] = location.hash.split('?token=');
   if (linkedToken) {
     history.replaceState(null, '', route);
@@ -25,8 +25,12 @@ export async function resumeSession(): Promise<boolean> {
   if (!settings.clientId) return sessionStorage.getItem(TOKEN_KEY) !== null;
 
   provider = new UserManager({
-    authority: settings.issuer, client_id: settings.clientId, scope: settings.scope, redirect_uri: consoleUrl,
-    post_logout_redirect_uri: consoleUrl, automaticSilentRenew: false,
+    authority: settings.issuer,
+    client_id: settings.clientId,
+    scope: settings.scope,
+    redirect_uri: consoleUrl,
+    post_logout_redirect_uri: consoleUrl,
+    automaticSilentRenew: false,
     extraQueryParams: Object.fromEntries(new URLSearchParams(settings.parameters)),
   });
   if (new URLSearchParams(location.search).has('state')) {
@@ -34,14 +38,16 @@ export async function resumeSession(): Promise<boolean> {
     history.replaceState(null, '', consoleUrl);
     history.replaceState(null, '', consoleUrl + String((await provider.signinRedirectCallback(callback)).state ?? ''));
   }
-  return await provider.getUser() !== null;
+  return (await provider.getUser()) !== null;
 }
 
 export async function accessToken(renew: boolean): Promise<string> {
   let user = await provider?.getUser();
   if (provider && user?.refresh_token && (renew || user.expired)) {
     // A refresh token may be single-use, so concurrent requests share one renewal.
-    user = await (renewal ??= provider.signinSilent().finally(() => { renewal = null; }));
+    user = await (renewal ??= provider.signinSilent().finally(() => {
+      renewal = null;
+    }));
   }
   const token = provider ? user?.access_token : sessionStorage.getItem(TOKEN_KEY);
   if (!token) throw new Error('You are signed out.');
@@ -60,7 +66,8 @@ export const signIn = (): Promise<void> => provider?.signinRedirect({ state: loc
 
 export async function signOut(): Promise<void> {
   sessionStorage.removeItem(TOKEN_KEY);
-  if (await provider?.metadataService.getEndSessionEndpoint().catch(() => undefined)) return provider?.signoutRedirect();
+  if (await provider?.metadataService.getEndSessionEndpoint().catch(() => undefined))
+    return provider?.signoutRedirect();
   await provider?.removeUser();
   location.reload();
 }

@@ -17,13 +17,16 @@ export type Project = {
 
 export const ProjectContext = createContext<Project | null>(null);
 export const useProject = (): Project => useContext(ProjectContext)!;
-export const projectLink = (project: string, ...segments: string[]): string => ['#/projects', project, ...segments].join('/');
+export const projectLink = (project: string, ...segments: string[]): string =>
+  ['#/projects', project, ...segments].join('/');
 
 /** Each stage after the one it depends on. */
 export function inWorkflowOrder(stages: Schemas['StageView'][]): Schemas['StageView'][] {
   function depth(stage: Schemas['StageView'], reached = 0): number {
-    const earlier = stage.requiresInclude && stages.find(other => other.profileId === stage.requiresInclude);
+    const earlier = stage.requiresInclude && stages.find((other) => other.profileId === stage.requiresInclude);
     return earlier && reached < stages.length ? depth(earlier, reached + 1) : reached;
   }
-  return [...stages].sort((a, b) => depth(a) - depth(b) || Number(!a.profileId) - Number(!b.profileId) || a.name.localeCompare(b.name));
+  return [...stages].sort(
+    (a, b) => depth(a) - depth(b) || Number(!a.profileId) - Number(!b.profileId) || a.name.localeCompare(b.name),
+  );
 }

@@ -23,20 +23,45 @@ import { Badge, Card, Empty, Loaded, Note, Page } from './ui/layout';
 const INBOX_POLL_MS = 30_000;
 const MENU: { group: string; roles?: Schemas['Role'][]; pages: Record<string, string> }[] = [
   { group: 'Review', pages: { work: 'My work', studies: 'Studies', inbox: 'Inbox' } },
-  { group: 'Results', roles: ['admin', 'reconciler'], pages: { conflicts: 'Conflicts', prisma: 'PRISMA', exports: 'Exports' } },
   {
-    group: 'Manage', roles: ['admin'],
-    pages: { import: 'Import', duplicates: 'Duplicates', update: 'Bulk update', forms: 'Forms and criteria', stages: 'Stages', team: 'Team' },
+    group: 'Results',
+    roles: ['admin', 'reconciler'],
+    pages: { conflicts: 'Conflicts', prisma: 'PRISMA', exports: 'Exports' },
+  },
+  {
+    group: 'Manage',
+    roles: ['admin'],
+    pages: {
+      import: 'Import',
+      duplicates: 'Duplicates',
+      update: 'Bulk update',
+      forms: 'Forms and criteria',
+      stages: 'Stages',
+      team: 'Team',
+    },
   },
 ];
-const PARENT_PAGE: Record<string, string> = { next: 'work', screen: 'work', extract: 'work', adjudicate: 'conflicts', reconcile: 'conflicts' };
+const PARENT_PAGE: Record<string, string> = {
+  next: 'work',
+  screen: 'work',
+  extract: 'work',
+  adjudicate: 'conflicts',
+  reconcile: 'conflicts',
+};
 
 const NotFound = () => (
-  <Page title="Not found"><Card><Empty>This page does not exist, or you have no access to it. <a href="#/">Go to your projects</a></Empty></Card></Page>
+  <Page title="Not found">
+    <Card>
+      <Empty>
+        This page does not exist, or you have no access to it. <a href="#/">Go to your projects</a>
+      </Empty>
+    </Card>
+  </Page>
 );
 
 function Route({ route: [page = 'work', id, study], inbox }: { route: string[]; inbox: Loading<{ unread: number }> }) {
-  const { stages, hasRole } = useProject(), stage = stages.find(other => other.id === id);
+  const { stages, hasRole } = useProject(),
+    stage = stages.find((other) => other.id === id);
   if (MENU.some(({ roles, pages }) => page in pages && roles && !hasRole(...roles))) return <NotFound />;
   if (stage && study) {
     if (page === 'screen') return <ScreenPage stage={stage} study={study} />;
@@ -45,26 +70,42 @@ function Route({ route: [page = 'work', id, study], inbox }: { route: string[]; 
     if (page === 'reconcile') return <ComparePage stage={stage} study={study} />;
   }
   switch (page) {
-    case 'work': return <WorkPage />;
-    case 'next': return stage ? <NextPage stage={stage} /> : <NotFound />;
-    case 'studies': return id ? <StudyPage study={id} /> : <StudiesPage />;
-    case 'inbox': return <InboxPage inbox={inbox} />;
-    case 'conflicts': return <ConflictsPage />;
-    case 'prisma': return <PrismaPage />;
-    case 'exports': return <ExportsPage />;
-    case 'import': return <ImportPage />;
-    case 'duplicates': return <DuplicatesPage />;
-    case 'update': return <BulkUpdatePage />;
-    case 'forms': return <DefinitionsPage />;
-    case 'stages': return <StagesPage />;
-    case 'team': return <TeamPage />;
-    default: return <NotFound />;
+    case 'work':
+      return <WorkPage />;
+    case 'next':
+      return stage ? <NextPage stage={stage} /> : <NotFound />;
+    case 'studies':
+      return id ? <StudyPage study={id} /> : <StudiesPage />;
+    case 'inbox':
+      return <InboxPage inbox={inbox} />;
+    case 'conflicts':
+      return <ConflictsPage />;
+    case 'prisma':
+      return <PrismaPage />;
+    case 'exports':
+      return <ExportsPage />;
+    case 'import':
+      return <ImportPage />;
+    case 'duplicates':
+      return <DuplicatesPage />;
+    case 'update':
+      return <BulkUpdatePage />;
+    case 'forms':
+      return <DefinitionsPage />;
+    case 'stages':
+      return <StagesPage />;
+    case 'team':
+      return <TeamPage />;
+    default:
+      return <NotFound />;
   }
 }
 
 function Workspace({ name, route }: { name: string; route: string[] }) {
-  const { api, archived, hasRole, link } = useProject(), [menuOpen, setMenuOpen] = useState(false);
-  const [page = 'work'] = route, current = PARENT_PAGE[page] ?? page;
+  const { api, archived, hasRole, link } = useProject(),
+    [menuOpen, setMenuOpen] = useState(false);
+  const [page = 'work'] = route,
+    current = PARENT_PAGE[page] ?? page;
   // Polled: over HTTP/1.1, an event stream in each of six tabs would use up the browser's connections and block autosaves.
   const inbox = useLoad(() => api.get('/inbox', {}, { limit: 1 }), [current]);
   useLayoutEffect(() => {
@@ -74,13 +115,19 @@ function Workspace({ name, route }: { name: string; route: string[] }) {
   return (
     <div class="project">
       <nav class={menuOpen ? 'open' : ''} aria-label="Project">
-        <div class="row"><strong class="grow">{name}</strong><button aria-expanded={menuOpen} onClick={() => setMenuOpen(!menuOpen)}>Menu</button></div>
+        <div class="row">
+          <strong class="grow">{name}</strong>
+          <button aria-expanded={menuOpen} onClick={() => setMenuOpen(!menuOpen)}>
+            Menu
+          </button>
+        </div>
         {MENU.filter(({ roles }) => !roles || hasRole(...roles)).map(({ group, pages }) => (
           <div class="links">
             <small>{group}</small>
             {Object.entries(pages).map(([target, label]) => (
               <a href={link(target)} aria-current={target === current && 'page'} onClick={() => setMenuOpen(false)}>
-                {label}{target === 'inbox' && Boolean(inbox.value?.unread) && <Badge tone="info">{inbox.value?.unread}</Badge>}
+                {label}
+                {target === 'inbox' && Boolean(inbox.value?.unread) && <Badge tone="info">{inbox.value?.unread}</Badge>}
               </a>
             ))}
           </div>
@@ -100,13 +147,24 @@ export function ProjectShell({ client, id, route }: { client: Client; id: string
     const view = await api.get('', {}).catch(nullIfMissing);
     return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
   });
-  if (!loading.value) return <main class="narrow"><Loaded from={loading}>{NotFound}</Loaded></main>;
+  if (!loading.value)
+    return (
+      <main class="narrow">
+        <Loaded from={loading}>{NotFound}</Loaded>
+      </main>
+    );
   const { name, roles, stages, archived = false } = loading.value;
   return (
-    <ProjectContext.Provider value={{
-      api, stages, archived, refresh: loading.reload,
-      hasRole: (...wanted) => wanted.some(role => roles.includes(role)), link: (...segments) => projectLink(id, ...segments),
-    }}>
+    <ProjectContext.Provider
+      value={{
+        api,
+        stages,
+        archived,
+        refresh: loading.reload,
+        hasRole: (...wanted) => wanted.some((role) => roles.includes(role)),
+        link: (...segments) => projectLink(id, ...segments),
+      }}
+    >
       <Workspace name={name} route={route} />
     </ProjectContext.Provider>
   );

@@ -10,35 +10,82 @@ import { useNavigate } from './ui/hooks';
 import { Badge, Card, Page, PagedList } from './ui/layout';
 
 export function ProjectsPage({ client, me }: User) {
-  const empty = <><strong>No projects yet</strong>{me.canCreateProjects ? 'Start one, or ask' : 'Ask'} a colleague for an invitation link.</>;
+  const empty = (
+    <>
+      <strong>No projects yet</strong>
+      {me.canCreateProjects ? 'Start one, or ask' : 'Ask'} a colleague for an invitation link.
+    </>
+  );
   return (
-    <Page title="Projects" actions={me.canCreateProjects && <a class="button primary" href="#/new">New project</a>}>
+    <Page
+      title="Projects"
+      actions={
+        me.canCreateProjects && (
+          <a class="button primary" href="#/new">
+            New project
+          </a>
+        )
+      }
+    >
       <Card>
-        <PagedList load={async query => ok(await client.reads.get('/v1/projects', { query })).value} empty={empty}>{project => <>
-          <a class="grow" href={projectLink(project.id)}>{project.name}</a>
-          {project.roles.map(role => <Badge>{ROLES[role]}</Badge>)}
-        </>}</PagedList>
+        <PagedList load={async (query) => ok(await client.reads.get('/v1/projects', { query })).value} empty={empty}>
+          {(project) => (
+            <>
+              <a class="grow" href={projectLink(project.id)}>
+                {project.name}
+              </a>
+              {project.roles.map((role) => (
+                <Badge>{ROLES[role]}</Badge>
+              ))}
+            </>
+          )}
+        </PagedList>
       </Card>
     </Page>
   );
 }
 
 export function NewProjectPage(user: User) {
-  const project = useRef<string>(), navigate = useNavigate();
+  const project = useRef<string>(),
+    navigate = useNavigate();
   async function create(data: FormData) {
     await saveName(user, data);
-    project.current ??= ok(await user.client.commands.send('post', '/v1/projects', { body: { name: textOf(data, 'name') } }, { intent: 'new project' })).receipt.id;
-    await applyTemplate(new ProjectApi(user.client, project.current), Number(data.get('reviewers')), textOf(data, 'criteria'));
+    project.current ??= ok(
+      await user.client.commands.send(
+        'post',
+        '/v1/projects',
+        { body: { name: textOf(data, 'name') } },
+        { intent: 'new project' },
+      ),
+    ).receipt.id;
+    await applyTemplate(
+      new ProjectApi(user.client, project.current),
+      Number(data.get('reviewers')),
+      textOf(data, 'criteria'),
+    );
     navigate(projectLink(project.current));
   }
   return (
-    <Page title="New project" lead="It starts with title and abstract screening, full-text screening, and an extraction form that you can replace.">
+    <Page
+      title="New project"
+      lead="It starts with title and abstract screening, full-text screening, and an extraction form that you can replace."
+    >
       <Card>
         <Form submit="Create project" onSubmit={create}>
-          <Field label="Title of the review"><input name="name" required /></Field>
-          <Field label="Eligibility criteria" hint="Shown beside every study during screening. You can change them later."><textarea name="criteria" rows={4} /></Field>
+          <Field label="Title of the review">
+            <input name="name" required />
+          </Field>
+          <Field
+            label="Eligibility criteria"
+            hint="Shown beside every study during screening. You can change them later."
+          >
+            <textarea name="criteria" rows={4} />
+          </Field>
           <Field label="Reviewers per study" hint="With two, a third person resolves their conflicts.">
-            <select name="reviewers"><option value="2">Two</option><option value="1">One</option></select>
+            <select name="reviewers">
+              <option value="2">Two</option>
+              <option value="1">One</option>
+            </select>
           </Field>
           {!user.me.name && <NameField me={user.me} />}
         </Form>
@@ -56,7 +103,11 @@ export function JoinPage({ project, secret, ...user }: User & { project: string;
   }
   return (
     <Page title="You are invited" lead="A colleague has asked you to join their review.">
-      <Card><Form submit="Join the project" onSubmit={join}><NameField me={user.me} /></Form></Card>
+      <Card>
+        <Form submit="Join the project" onSubmit={join}>
+          <NameField me={user.me} />
+        </Form>
+      </Card>
     </Page>
   );
 }

@@ -22,105 +22,218 @@ type PublisherProps = {
 };
 
 function Publisher({ prepare, publish, summary, onPublished, children }: PublisherProps) {
-  const { api } = useProject(), [operation, setOperation] = useState<OperationView>();
-  const preview = operation?.kind === 'publicationPreview' && operation.status === 'succeeded' ? operation.result : undefined;
+  const { api } = useProject(),
+    [operation, setOperation] = useState<OperationView>();
+  const preview =
+    operation?.kind === 'publicationPreview' && operation.status === 'succeeded' ? operation.result : undefined;
 
   async function confirmPublication(data: FormData) {
     const policy = { completed: data.get('policy') as Schemas['CompletedPolicy'] };
-    const { operationId } = await publish({ baseVersion: preview!.baseVersion!, previewDigest: preview!.previewDigest, policy });
+    const { operationId } = await publish({
+      baseVersion: preview!.baseVersion!,
+      previewDigest: preview!.previewDigest,
+      policy,
+    });
     if (operationId) await api.succeeded(operationId, setOperation);
     setOperation(undefined);
     await onPublished();
   }
 
-  return <>
-    <Form submit="Preview the change" onInput={() => setOperation(undefined)} onSubmit={async data => api.succeeded((await prepare(data)).id, setOperation)}>{children}</Form>
-    <OperationProgress operation={operation} />
-    {preview?.impact && <>
-      <h3>What publishing would affect</h3>
-      {summary(preview.impact)}
-      {preview.sharedQuestions?.[0] && <Note>Answers are shared with other forms for: {preview.sharedQuestions.map(({ questionId }) => questionId).join(', ')}</Note>}
-      <Form inline submit="Publish" onSubmit={confirmPublication}>
-        <Field label="Work on earlier versions">
-          <select name="policy">
-            <option value="keepCounted">Still counts</option>
-            <option value="needsUpdating">Must be updated by its reviewers</option>
-            <option value="notCounted">No longer counts</option>
-          </select>
-        </Field>
+  return (
+    <>
+      <Form
+        submit="Preview the change"
+        onInput={() => setOperation(undefined)}
+        onSubmit={async (data) => api.succeeded((await prepare(data)).id, setOperation)}
+      >
+        {children}
       </Form>
-    </>}
-  </>;
+      <OperationProgress operation={operation} />
+      {preview?.impact && (
+        <>
+          <h3>What publishing would affect</h3>
+          {summary(preview.impact)}
+          {preview.sharedQuestions?.[0] && (
+            <Note>
+              Answers are shared with other forms for:{' '}
+              {preview.sharedQuestions.map(({ questionId }) => questionId).join(', ')}
+            </Note>
+          )}
+          <Form inline submit="Publish" onSubmit={confirmPublication}>
+            <Field label="Work on earlier versions">
+              <select name="policy">
+                <option value="keepCounted">Still counts</option>
+                <option value="needsUpdating">Must be updated by its reviewers</option>
+                <option value="notCounted">No longer counts</option>
+              </select>
+            </Field>
+          </Form>
+        </>
+      )}
+    </>
+  );
 }
 
 function TryForm({ label, questions }: { label: string; questions: Question[] }) {
   const [input, setInput] = useState<Resolution>({ answers: [] });
-  return <details><summary>{label}</summary><Questions tree={new FormTree(questions, input.answers)} onChange={(...change) => setInput(choose(input, ...change))} /></details>;
+  return (
+    <details>
+      <summary>{label}</summary>
+      <Questions
+        tree={new FormTree(questions, input.answers)}
+        onChange={(...change) => setInput(choose(input, ...change))}
+      />
+    </details>
+  );
 }
 
 async function readQuestions(file: File): Promise<Schemas['QuestionInput'][]> {
-  const parsed = await file.text().then(JSON.parse).catch((error: Error) => { throw new Error(`${file.name} is not valid JSON: ${error.message}`); });
-  if (!Array.isArray(parsed?.questions)) throw new Error(`${file.name} has no "questions" list. Download the current form to see the format.`);
+  const parsed = await file
+    .text()
+    .then(JSON.parse)
+    .catch((error: Error) => {
+      throw new Error(`${file.name} is not valid JSON: ${error.message}`);
+    });
+  if (!Array.isArray(parsed?.questions))
+    throw new Error(`${file.name} has no "questions" list. Download the current form to see the format.`);
   return parsed.questions;
 }
 
 function FormChanges({ form }: { form: string }) {
   const { api } = useProject();
-  const changes = useLoad(() => Promise.all([api.get('/forms/{form}/changes', { form }), api.get('/forms/{form}', { form })]));
+  const changes = useLoad(() =>
+    Promise.all([api.get('/forms/{form}/changes', { form }), api.get('/forms/{form}', { form })]),
+  );
   return (
-    <Loaded from={changes}>{([{ items, reordered }, { draft }]) => <>
-      {items.length === 0 ? <p>No question has changed.</p> : (
-        <Table columns={['Question', 'Change']} rows={items.map(({ before, after, kind, members = [] }) => [(after ?? before)?.label, `${words(kind)} ${members.join(', ')}`])} />
+    <Loaded from={changes}>
+      {([{ items, reordered }, { draft }]) => (
+        <>
+          {items.length === 0 ? (
+            <p>No question has changed.</p>
+          ) : (
+            <Table
+              columns={['Question', 'Change']}
+              rows={items.map(({ before, after, kind, members = [] }) => [
+                (after ?? before)?.label,
+                `${words(kind)} ${members.join(', ')}`,
+              ])}
+            />
+          )}
+          {reordered && <p>The order of the questions has changed.</p>}
+          {draft && <TryForm label="Try the new version" questions={draft} />}
+        </>
       )}
-      {reordered && <p>The order of the questions has changed.</p>}
-      {draft && <TryForm label="Try the new version" questions={draft} />}
-    </>}</Loaded>
+    </Loaded>
   );
 }
 
-const VersionBadge = ({ version }: { version: number | null }) => version ? <Badge tone="good">Version {version}</Badge> : <Badge>Not published</Badge>;
+const VersionBadge = ({ version }: { version: number | null }) =>
+  version ? <Badge tone="good">Version {version}</Badge> : <Badge>Not published</Badge>;
 
-function FormCard({ view: { id: form, name, version, publishedVersion }, reload }: { view: Schemas['FormView']; reload: () => Promise<void> }) {
-  const { api } = useProject(), [baseVersion, setBaseVersion] = useState(version);
+function FormCard({
+  view: { id: form, name, version, publishedVersion },
+  reload,
+}: {
+  view: Schemas['FormView'];
+  reload: () => Promise<void>;
+}) {
+  const { api } = useProject(),
+    [baseVersion, setBaseVersion] = useState(version);
   const current = useLoad(() => api.questions(form, publishedVersion ?? 0));
   async function prepare(data: FormData) {
-    setBaseVersion((await api.post('/forms/{form}/draft', { form }, { baseVersion, questions: await readQuestions(data.get('file') as File) })).version);
+    setBaseVersion(
+      (
+        await api.post(
+          '/forms/{form}/draft',
+          { form },
+          { baseVersion, questions: await readQuestions(data.get('file') as File) },
+        )
+      ).version,
+    );
     return api.post('/forms/{form}/previews', { form });
   }
   return (
-    <Loaded from={current}>{questions => (
-      <Card title={name} actions={<>
-        <VersionBadge version={publishedVersion} />
-        <Download name="form.json" load={async () => new Blob([JSON.stringify({ questions }, null, 2)])}>Download</Download>
-      </>}>
-        <TryForm label={`Try the form (${count(questions.length, 'question')})`} questions={questions} />
-        <Publisher prepare={prepare} publish={request => api.post('/forms/{form}/publications', { form }, request)} onPublished={reload} summary={impact => <>
-          <Totals values={{ 'Completed forms': impact.completed, 'Unfinished forms': impact.incomplete, Drafts: impact.drafts }} />
-          <FormChanges form={form} />
-        </>}>
-          <Field label="New version" hint="Download the form, edit its questions, and upload it here."><input type="file" name="file" accept=".json" required /></Field>
-        </Publisher>
-      </Card>
-    )}</Loaded>
+    <Loaded from={current}>
+      {(questions) => (
+        <Card
+          title={name}
+          actions={
+            <>
+              <VersionBadge version={publishedVersion} />
+              <Download name="form.json" load={async () => new Blob([JSON.stringify({ questions }, null, 2)])}>
+                Download
+              </Download>
+            </>
+          }
+        >
+          <TryForm label={`Try the form (${count(questions.length, 'question')})`} questions={questions} />
+          <Publisher
+            prepare={prepare}
+            publish={(request) => api.post('/forms/{form}/publications', { form }, request)}
+            onPublished={reload}
+            summary={(impact) => (
+              <>
+                <Totals
+                  values={{
+                    'Completed forms': impact.completed,
+                    'Unfinished forms': impact.incomplete,
+                    Drafts: impact.drafts,
+                  }}
+                />
+                <FormChanges form={form} />
+              </>
+            )}
+          >
+            <Field label="New version" hint="Download the form, edit its questions, and upload it here.">
+              <input type="file" name="file" accept=".json" required />
+            </Field>
+          </Publisher>
+        </Card>
+      )}
+    </Loaded>
   );
 }
 
-function ProfileCard({ view: { id: profile, name, version, publishedVersion, definition }, reload }: { view: Schemas['ProfileView']; reload: () => Promise<void> }) {
-  const { api } = useProject(), [baseVersion, setBaseVersion] = useState(version), reasons = definition?.exclusionReasons ?? [];
+function ProfileCard({
+  view: { id: profile, name, version, publishedVersion, definition },
+  reload,
+}: {
+  view: Schemas['ProfileView'];
+  reload: () => Promise<void>;
+}) {
+  const { api } = useProject(),
+    [baseVersion, setBaseVersion] = useState(version),
+    reasons = definition?.exclusionReasons ?? [];
   async function prepare(data: FormData) {
-    const labels = new Set(textOf(data, 'reasons').split('\n').map(line => line.trim()).filter(Boolean));
-    const exclusionReasons = [...labels].map((label, index) => reasons.find(reason => reason.label === label) ?? { id: `reason-${baseVersion}-${index + 1}`, label });
+    const labels = new Set(
+      textOf(data, 'reasons')
+        .split('\n')
+        .map((line) => line.trim())
+        .filter(Boolean),
+    );
+    const exclusionReasons = [...labels].map(
+      (label, index) =>
+        reasons.find((reason) => reason.label === label) ?? { id: `reason-${baseVersion}-${index + 1}`, label },
+    );
     const edited = { ...definition!, criteria: textOf(data, 'criteria') || undefined, exclusionReasons };
-    setBaseVersion((await api.post('/profiles/{profile}/draft', { profile }, { baseVersion, definition: edited })).version);
+    setBaseVersion(
+      (await api.post('/profiles/{profile}/draft', { profile }, { baseVersion, definition: edited })).version,
+    );
     return api.post('/profiles/{profile}/previews', { profile });
   }
   return (
     <Card title={name} actions={<VersionBadge version={publishedVersion} />}>
       {definition && (
-        <Publisher prepare={prepare} publish={request => api.post('/profiles/{profile}/publications', { profile }, request)} onPublished={reload}
-          summary={impact => <Totals values={{ 'Votes cast': impact.completed }} />}>
+        <Publisher
+          prepare={prepare}
+          publish={(request) => api.post('/profiles/{profile}/publications', { profile }, request)}
+          onPublished={reload}
+          summary={(impact) => <Totals values={{ 'Votes cast': impact.completed }} />}
+        >
           <div class="columns">
-            <Field label="Eligibility criteria" hint="Shown beside every study."><textarea name="criteria" rows={4} defaultValue={definition.criteria} /></Field>
+            <Field label="Eligibility criteria" hint="Shown beside every study.">
+              <textarea name="criteria" rows={4} defaultValue={definition.criteria} />
+            </Field>
             <Field label="Exclusion reasons" hint="One per line. A reworded reason counts as a new one.">
               <textarea name="reasons" rows={4} defaultValue={reasons.map(({ label }) => label).join('\n')} />
             </Field>
@@ -133,17 +246,29 @@ function ProfileCard({ view: { id: profile, name, version, publishedVersion, def
 
 export function DefinitionsPage() {
   const { api, stages } = useProject();
-  const position = (profile: { id: string }) => stages.findIndex(stage => stage.profileId === profile.id);
+  const position = (profile: { id: string }) => stages.findIndex((stage) => stage.profileId === profile.id);
   const page = useLoad(async () => ({
     forms: await api.all('/forms', {}),
-    profiles: await Promise.all((await api.all('/profiles', {})).sort((a, b) => position(a) - position(b)).map(({ id }) => api.get('/profiles/{profile}', { profile: id }))),
+    profiles: await Promise.all(
+      (await api.all('/profiles', {}))
+        .sort((a, b) => position(a) - position(b))
+        .map(({ id }) => api.get('/profiles/{profile}', { profile: id })),
+    ),
   }));
   return (
     <Page title="Forms and criteria" lead="A change becomes a new version. Earlier work is never deleted.">
-      <Loaded from={page}>{({ forms, profiles }) => <>
-        {forms.map(view => <FormCard key={view.id + view.publishedVersion} view={view} reload={page.reload} />)}
-        {profiles.map(view => <ProfileCard key={view.id + view.publishedVersion} view={view} reload={page.reload} />)}
-      </>}</Loaded>
+      <Loaded from={page}>
+        {({ forms, profiles }) => (
+          <>
+            {forms.map((view) => (
+              <FormCard key={view.id + view.publishedVersion} view={view} reload={page.reload} />
+            ))}
+            {profiles.map((view) => (
+              <ProfileCard key={view.id + view.publishedVersion} view={view} reload={page.reload} />
+            ))}
+          </>
+        )}
+      </Loaded>
     </Page>
   );
 }

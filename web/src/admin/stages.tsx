@@ -13,53 +13,114 @@ import { applyTemplate } from './template';
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
 const BLOCKERS: Record<Schemas['BlockerKind'], string> = {
-  claim: 'A reviewer has a study open', draft: 'An unsaved draft', incomplete: 'An unfinished form', needsUpdating: 'A form needs updating',
-  conflict: 'An unresolved conflict', changeRequest: 'An open change request', reconciliation: 'An unfinished reconciliation',
+  claim: 'A reviewer has a study open',
+  draft: 'An unsaved draft',
+  incomplete: 'An unfinished form',
+  needsUpdating: 'A form needs updating',
+  conflict: 'An unresolved conflict',
+  changeRequest: 'An open change request',
+  reconciliation: 'An unfinished reconciliation',
 };
 
 function Completion({ stage, members }: Props) {
-  const { api, link, refresh } = useProject(), [operation, setOperation] = useState<OperationView>();
+  const { api, link, refresh } = useProject(),
+    [operation, setOperation] = useState<OperationView>();
   const { blockers = [], blockerCount = 0, belowTarget = 0 } = operation?.result ?? {};
   async function complete(request: Schemas['CompleteStageRequest']) {
     await api.follow((await api.post('/stages/{stage}/complete', { stage: stage.id }, request)).id, setOperation);
     await refresh();
   }
-  return <>
-    <div class="row"><Button onClick={() => complete({ dryRun: true })}>Check for completion</Button></div>
-    <OperationProgress operation={operation} />
-    {operation && operation.status !== 'running' && (
-      <Note tone={blockerCount + belowTarget > 0 ? 'warn' : 'good'}>
-        <div class="grow">
-          {blockerCount > 0 ? `${count(blockerCount, 'item is', 'items are')} still open.` : 'Nothing blocks this stage.'}
-          {belowTarget > 0 && ` ${count(belowTarget, 'study needs', 'studies need')} more reviewers.`}
-          <ul>{blockers.map(({ kind, studyId, reviewerId }) =>
-            <li><a href={studyId && link('studies', studyId)}>{BLOCKERS[kind]}</a> {reviewerId && `(${nameOf(reviewerId, members)})`}</li>)}</ul>
-        </div>
-        {blockerCount === 0 ? <Button kind="primary" onClick={() => complete({})}>Complete the stage</Button>
-          : <Button confirm="Reviewers will not be able to finish their open work. Complete the stage?" onClick={() => complete({ force: true })}>Complete anyway</Button>}
-      </Note>
-    )}
-  </>;
+  return (
+    <>
+      <div class="row">
+        <Button onClick={() => complete({ dryRun: true })}>Check for completion</Button>
+      </div>
+      <OperationProgress operation={operation} />
+      {operation && operation.status !== 'running' && (
+        <Note tone={blockerCount + belowTarget > 0 ? 'warn' : 'good'}>
+          <div class="grow">
+            {blockerCount > 0
+              ? `${count(blockerCount, 'item is', 'items are')} still open.`
+              : 'Nothing blocks this stage.'}
+            {belowTarget > 0 && ` ${count(belowTarget, 'study needs', 'studies need')} more reviewers.`}
+            <ul>
+              {blockers.map(({ kind, studyId, reviewerId }) => (
+                <li>
+                  <a href={studyId && link('studies', studyId)}>{BLOCKERS[kind]}</a>{' '}
+                  {reviewerId && `(${nameOf(reviewerId, members)})`}
+                </li>
+              ))}
+            </ul>
+          </div>
+          {blockerCount === 0 ? (
+            <Button kind="primary" onClick={() => complete({})}>
+              Complete the stage
+            </Button>
+          ) : (
+            <Button
+              confirm="Reviewers will not be able to finish their open work. Complete the stage?"
+              onClick={() => complete({ force: true })}
+            >
+              Complete anyway
+            </Button>
+          )}
+        </Note>
+      )}
+    </>
+  );
 }
 
 function StageCard({ stage, members }: Props) {
-  const { api, refresh } = useProject(), ids = { stage: stage.id }, progress = useLoad(() => api.get('/stages/{stage}/progress', ids));
+  const { api, refresh } = useProject(),
+    ids = { stage: stage.id },
+    progress = useLoad(() => api.get('/stages/{stage}/progress', ids));
   const columns = [
-    ...stage.profileId ? [['Included', 'included'], ['Excluded', 'excluded']] as const : [],
-    ...stage.formId ? [['Completed', 'completed'], ['Unfinished', 'incomplete'], ['To update', 'needsUpdating']] as const : [],
+    ...(stage.profileId
+      ? ([
+          ['Included', 'included'],
+          ['Excluded', 'excluded'],
+        ] as const)
+      : []),
+    ...(stage.formId
+      ? ([
+          ['Completed', 'completed'],
+          ['Unfinished', 'incomplete'],
+          ['To update', 'needsUpdating'],
+        ] as const)
+      : []),
   ];
   return (
-    <Card title={stage.name} actions={<Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>}>
-      <Loaded from={progress}>{value => <>
-        <ProgressBars progress={value} />
-        {value.reviewers.length > 0 && (
-          <Table columns={['Reviewer', ...columns.map(([label]) => label)]}
-            rows={value.reviewers.map(row => [nameOf(row.reviewerId, members), ...columns.map(([, field]) => row[field])])} />
+    <Card
+      title={stage.name}
+      actions={<Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>}
+    >
+      <Loaded from={progress}>
+        {(value) => (
+          <>
+            <ProgressBars progress={value} />
+            {value.reviewers.length > 0 && (
+              <Table
+                columns={['Reviewer', ...columns.map(([label]) => label)]}
+                rows={value.reviewers.map((row) => [
+                  nameOf(row.reviewerId, members),
+                  ...columns.map(([, field]) => row[field]),
+                ])}
+              />
+            )}
+          </>
         )}
-      </>}</Loaded>
-      {stage.status !== 'Completed' ? <Completion stage={stage} members={members} /> : (
-        <Form inline submit="Reopen" onSubmit={data => api.post('/stages/{stage}/reopen', ids, { reason: textOf(data, 'reason') }).then(refresh)}>
-          <Field label="Reason for reopening"><input name="reason" required /></Field>
+      </Loaded>
+      {stage.status !== 'Completed' ? (
+        <Completion stage={stage} members={members} />
+      ) : (
+        <Form
+          inline
+          submit="Reopen"
+          onSubmit={(data) => api.post('/stages/{stage}/reopen', ids, { reason: textOf(data, 'reason') }).then(refresh)}
+        >
+          <Field label="Reason for reopening">
+            <input name="reason" required />
+          </Field>
         </Form>
       )}
     </Card>
@@ -67,16 +128,23 @@ function StageCard({ stage, members }: Props) {
 }
 
 export function StagesPage() {
-  const { api, stages, refresh } = useProject(), members = useLoad(() => api.all('/members', {}));
+  const { api, stages, refresh } = useProject(),
+    members = useLoad(() => api.all('/members', {}));
   return (
     <Page title="Stages" lead="Completing a stage freezes its votes and answers.">
       {stages.length === 0 && (
         <Card>
           <Empty>This project has no stages yet.</Empty>
-          <div class="row centered"><Button kind="primary" onClick={() => applyTemplate(api, 2, '').then(refresh)}>Add screening and extraction</Button></div>
+          <div class="row centered">
+            <Button kind="primary" onClick={() => applyTemplate(api, 2, '').then(refresh)}>
+              Add screening and extraction
+            </Button>
+          </div>
         </Card>
       )}
-      <Loaded from={members}>{value => stages.map(stage => <StageCard key={stage.id} stage={stage} members={value} />)}</Loaded>
+      <Loaded from={members}>
+        {(value) => stages.map((stage) => <StageCard key={stage.id} stage={stage} members={value} />)}
+      </Loaded>
     </Page>
   );
 }

@@ -19,99 +19,204 @@ type UploadProps = {
   children: ComponentChildren;
 };
 
-const statusOf = ({ status, undoneBy }: OperationView) => undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
+const statusOf = ({ status, undoneBy }: OperationView) =>
+  undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
 
 function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
-  const { api } = useProject(), action = useAction();
-  const [checked, setChecked] = useState<FormData>(), [operation, setOperation] = useState<OperationView>();
+  const { api } = useProject(),
+    action = useAction();
+  const [checked, setChecked] = useState<FormData>(),
+    [operation, setOperation] = useState<OperationView>();
   const label = operation?.dryRun && operation.status === 'succeeded' && applyLabel(operation);
 
   async function upload(data: FormData, dryRun: boolean) {
     setOperation(undefined);
     // Records are skipped only if the dry run has shown that some would be.
     const skipRefused = dryRun || Boolean(operation?.counts.refused);
-    ok(await send(data.get('file') as File, data, { dryRun, skipRefused, intent: `${kind} ${api.project}`, onProgress: setOperation }));
+    ok(
+      await send(data.get('file') as File, data, {
+        dryRun,
+        skipRefused,
+        intent: `${kind} ${api.project}`,
+        onProgress: setOperation,
+      }),
+    );
     setChecked(data);
   }
 
   async function undo(id: string) {
-    const started = await api.post(kind === 'import' ? '/imports/{operation}/undo' : '/bulk-updates/{operation}/undo', { operation: id });
+    const started = await api.post(kind === 'import' ? '/imports/{operation}/undo' : '/bulk-updates/{operation}/undo', {
+      operation: id,
+    });
     await api.follow(started.id, setOperation);
   }
 
   async function loadHistory(page: { cursor?: string }) {
     const { items, next } = await api.get('/operations', {}, page);
-    return { next, items: items.filter(item => item.kind === kind && !item.dryRun) };
+    return { next, items: items.filter((item) => item.kind === kind && !item.dryRun) };
   }
 
-  return <>
-    <Card>
-      <fieldset disabled={action.busy}>
-        <Form submit="Check the file" onInput={() => setOperation(undefined)} onSubmit={data => action.run(() => upload(data, true))}>{children}</Form>
-      </fieldset>
-      {action.busy && !operation && <label>Sending…<progress /></label>}
-      <ErrorNote error={action.error} />
-    </Card>
-    {operation && (
-      <Card key={operation.id} title={operation.dryRun ? 'Preview: nothing has changed yet' : statusOf(operation)}
-        actions={label && checked && <Button action={action} kind="primary" onClick={() => upload(checked, false)}>{label}</Button>}>
-        <OperationProgress operation={operation} />
-        {operation.refusal && <Note tone="bad">{operation.result?.bulkUpdate?.message ?? words(operation.refusal)}</Note>}
-        {operation.status !== 'running' ? <Report operation={operation} />
-          : <div class="row"><Button onClick={() => api.post('/operations/{operation}/cancel', { operation: operation.id })}>Cancel</Button></div>}
-      </Card>
-    )}
-    <Card title="History">
-      <PagedList load={loadHistory} version={action.busy} empty="Nothing yet.">{item => <>
-        <div class="grow"><p>{item.source ?? (item.undoes ? 'Undo' : words(kind))}</p><small>{dateTime(item.requestedAt)}</small></div>
-        <Button action={action} kind="quiet" onClick={() => api.follow(item.id, setOperation)}>Report</Button>
-        {item.status === 'succeeded' && !item.undoneBy && !item.undoes && (
-          <Button action={action} kind="quiet" confirm="Undo the changes that this file made?" onClick={() => undo(item.id)}>Undo</Button>
+  return (
+    <>
+      <Card>
+        <fieldset disabled={action.busy}>
+          <Form
+            submit="Check the file"
+            onInput={() => setOperation(undefined)}
+            onSubmit={(data) => action.run(() => upload(data, true))}
+          >
+            {children}
+          </Form>
+        </fieldset>
+        {action.busy && !operation && (
+          <label>
+            Sending…
+            <progress />
+          </label>
         )}
-        <Badge>{statusOf(item)}</Badge>
-      </>}</PagedList>
-    </Card>
-  </>;
+        <ErrorNote error={action.error} />
+      </Card>
+      {operation && (
+        <Card
+          key={operation.id}
+          title={operation.dryRun ? 'Preview: nothing has changed yet' : statusOf(operation)}
+          actions={
+            label &&
+            checked && (
+              <Button action={action} kind="primary" onClick={() => upload(checked, false)}>
+                {label}
+              </Button>
+            )
+          }
+        >
+          <OperationProgress operation={operation} />
+          {operation.refusal && (
+            <Note tone="bad">{operation.result?.bulkUpdate?.message ?? words(operation.refusal)}</Note>
+          )}
+          {operation.status !== 'running' ? (
+            <Report operation={operation} />
+          ) : (
+            <div class="row">
+              <Button onClick={() => api.post('/operations/{operation}/cancel', { operation: operation.id })}>
+                Cancel
+              </Button>
+            </div>
+          )}
+        </Card>
+      )}
+      <Card title="History">
+        <PagedList load={loadHistory} version={action.busy} empty="Nothing yet.">
+          {(item) => (
+            <>
+              <div class="grow">
+                <p>{item.source ?? (item.undoes ? 'Undo' : words(kind))}</p>
+                <small>{dateTime(item.requestedAt)}</small>
+              </div>
+              <Button action={action} kind="quiet" onClick={() => api.follow(item.id, setOperation)}>
+                Report
+              </Button>
+              {item.status === 'succeeded' && !item.undoneBy && !item.undoes && (
+                <Button
+                  action={action}
+                  kind="quiet"
+                  confirm="Undo the changes that this file made?"
+                  onClick={() => undo(item.id)}
+                >
+                  Undo
+                </Button>
+              )}
+              <Badge>{statusOf(item)}</Badge>
+            </>
+          )}
+        </PagedList>
+      </Card>
+    </>
+  );
 }
 
 function ImportReport({ operation: { id, kind, counts, report } }: { operation: OperationView }) {
   const { api } = useProject();
   const rows = (filter: { result?: 'refused'; warned?: true }) => (
-    <PagedList load={page => api.get('/operations/{operation}/rows', { operation: id }, { ...page, ...filter })} empty={null}>{row => <>
-      <Badge tone={filter.warned ? 'warn' : 'bad'}>Row {row.place}</Badge>
-      <div class="grow"><p>{row.title}</p><small>{row.sentence} {row.warnings?.map(({ sentence }) => sentence).join(' ')}</small></div>
-    </>}</PagedList>
+    <PagedList
+      load={(page) => api.get('/operations/{operation}/rows', { operation: id }, { ...page, ...filter })}
+      empty={null}
+    >
+      {(row) => (
+        <>
+          <Badge tone={filter.warned ? 'warn' : 'bad'}>Row {row.place}</Badge>
+          <div class="grow">
+            <p>{row.title}</p>
+            <small>
+              {row.sentence} {row.warnings?.map(({ sentence }) => sentence).join(' ')}
+            </small>
+          </div>
+        </>
+      )}
+    </PagedList>
   );
-  if (kind === 'importUndo') return <Totals values={{ 'Studies removed': counts.removed, 'Kept because they are in use': counts.stayed }} />;
-  return <>
-    <Totals values={{ Records: counts.rows, 'New studies': counts.added, 'Already present': counts.matched, Unusable: counts.refused }} />
-    {report && (
-      <details>
-        <summary>How the file was read ({report.format}, {report.encoding})</summary>
-        <Table columns={['Column or tag', 'Field']} rows={report.columns.map(({ column, field }) => [column, field ?? 'ignored'])} />
-      </details>
-    )}
-    {counts.refused > 0 && rows({ result: 'refused' })}
-    {Boolean(report?.warned) && rows({ warned: true })}
-  </>;
+  if (kind === 'importUndo')
+    return <Totals values={{ 'Studies removed': counts.removed, 'Kept because they are in use': counts.stayed }} />;
+  return (
+    <>
+      <Totals
+        values={{
+          Records: counts.rows,
+          'New studies': counts.added,
+          'Already present': counts.matched,
+          Unusable: counts.refused,
+        }}
+      />
+      {report && (
+        <details>
+          <summary>
+            How the file was read ({report.format}, {report.encoding})
+          </summary>
+          <Table
+            columns={['Column or tag', 'Field']}
+            rows={report.columns.map(({ column, field }) => [column, field ?? 'ignored'])}
+          />
+        </details>
+      )}
+      {counts.refused > 0 && rows({ result: 'refused' })}
+      {Boolean(report?.warned) && rows({ warned: true })}
+    </>
+  );
 }
 
 const SOURCE_TYPES = ['database', 'register', 'website', 'organisation', 'citationSearch', 'update'] as const;
 
 export function ImportPage() {
   const { api } = useProject();
-  const send: UploadProps['send'] = (file, data, options) => api.client.operations.importFile(api.project, file, {
-    ...options, source: textOf(data, 'source') || file.name, sourceType: SOURCE_TYPES.find(type => type === data.get('sourceType')),
-  });
+  const send: UploadProps['send'] = (file, data, options) =>
+    api.client.operations.importFile(api.project, file, {
+      ...options,
+      source: textOf(data, 'source') || file.name,
+      sourceType: SOURCE_TYPES.find((type) => type === data.get('sourceType')),
+    });
   const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
-    added + matched === 0 ? null : `Import ${count(added + matched, 'record')}${refused > 0 ? ` and skip ${refused}` : ''}`;
+    added + matched === 0
+      ? null
+      : `Import ${count(added + matched, 'record')}${refused > 0 ? ` and skip ${refused}` : ''}`;
   return (
-    <Page title="Import" lead="Add the results of a search. Records that are already in the project are matched, not added again.">
+    <Page
+      title="Import"
+      lead="Add the results of a search. Records that are already in the project are matched, not added again."
+    >
       <Upload kind="import" send={send} applyLabel={applyLabel} Report={ImportReport}>
-        <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, BibTeX, CSV or Excel."><input type="file" name="file" required /></Field>
+        <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, BibTeX, CSV or Excel.">
+          <input type="file" name="file" required />
+        </Field>
         <div class="columns">
-          <Field label="Source name"><input name="source" placeholder="For example, Embase" /></Field>
-          <Field label="Source type"><select name="sourceType">{SOURCE_TYPES.map(type => <option value={type}>{words(type)}</option>)}</select></Field>
+          <Field label="Source name">
+            <input name="source" placeholder="For example, Embase" />
+          </Field>
+          <Field label="Source type">
+            <select name="sourceType">
+              {SOURCE_TYPES.map((type) => (
+                <option value={type}>{words(type)}</option>
+              ))}
+            </select>
+          </Field>
         </div>
       </Upload>
     </Page>
@@ -121,27 +226,60 @@ export function ImportPage() {
 function BulkReport({ operation: { id, result } }: { operation: OperationView }) {
   const { api, link } = useProject();
   if (!result?.bulkUpdate) return null;
-  const { changed, unchanged, refused, busy, ignoredColumns = [] } = result.bulkUpdate, only = refused > 0 ? 'refused' : busy > 0 ? 'busy' : 'changed';
-  return <>
-    <Totals values={{ 'With changes': changed, Unchanged: unchanged, Invalid: refused, 'In use': busy }} />
-    {ignoredColumns.length > 0 && <Note tone="warn">Ignored columns: {ignoredColumns.join(', ')}</Note>}
-    <PagedList load={page => api.get('/bulk-updates/{operation}/rows', { operation: id }, { ...page, only })} empty={null}>{row => <>
-      <a href={row.studyId && link('studies', row.studyId)}>Row {row.row}</a>
-      <div class="grow">
-        {row.problem && <p class="error">{row.problem.message}</p>}
-        {row.changes?.map(change => <p><b>{words(change.field)}:</b> <del class="muted">{change.old}</del> → {change.new ?? <em>cleared</em>}</p>)}
-      </div>
-    </>}</PagedList>
-  </>;
+  const { changed, unchanged, refused, busy, ignoredColumns = [] } = result.bulkUpdate,
+    only = refused > 0 ? 'refused' : busy > 0 ? 'busy' : 'changed';
+  return (
+    <>
+      <Totals values={{ 'With changes': changed, Unchanged: unchanged, Invalid: refused, 'In use': busy }} />
+      {ignoredColumns.length > 0 && <Note tone="warn">Ignored columns: {ignoredColumns.join(', ')}</Note>}
+      <PagedList
+        load={(page) => api.get('/bulk-updates/{operation}/rows', { operation: id }, { ...page, only })}
+        empty={null}
+      >
+        {(row) => (
+          <>
+            <a href={row.studyId && link('studies', row.studyId)}>Row {row.row}</a>
+            <div class="grow">
+              {row.problem && <p class="error">{row.problem.message}</p>}
+              {row.changes?.map((change) => (
+                <p>
+                  <b>{words(change.field)}:</b> <del class="muted">{change.old}</del> → {change.new ?? <em>cleared</em>}
+                </p>
+              ))}
+            </div>
+          </>
+        )}
+      </PagedList>
+    </>
+  );
 }
 
 export function BulkUpdatePage() {
   const { api, link } = useProject();
-  const applyLabel = ({ result }: OperationView) => result?.bulkUpdate?.changed ? `Update ${count(result.bulkUpdate.changed, 'study', 'studies')}` : null;
+  const applyLabel = ({ result }: OperationView) =>
+    result?.bulkUpdate?.changed ? `Update ${count(result.bulkUpdate.changed, 'study', 'studies')}` : null;
   return (
-    <Page title="Bulk update" lead={<><a href={link('exports')}>Export the references</a>, edit them, and upload the file. Either every study changes or none does.</>}>
-      <Upload kind="bulkUpdate" send={(file, _, options) => api.client.operations.bulkUpdate(api.project, file, options)} applyLabel={applyLabel} Report={BulkReport}>
-        <Field label="File" hint="Excel or CSV with a studyId column. An empty cell changes nothing; <clear> empties a field."><input type="file" name="file" required /></Field>
+    <Page
+      title="Bulk update"
+      lead={
+        <>
+          <a href={link('exports')}>Export the references</a>, edit them, and upload the file. Either every study
+          changes or none does.
+        </>
+      }
+    >
+      <Upload
+        kind="bulkUpdate"
+        send={(file, _, options) => api.client.operations.bulkUpdate(api.project, file, options)}
+        applyLabel={applyLabel}
+        Report={BulkReport}
+      >
+        <Field
+          label="File"
+          hint="Excel or CSV with a studyId column. An empty cell changes nothing; <clear> empties a field."
+        >
+          <input type="file" name="file" required />
+        </Field>
       </Upload>
     </Page>
   );

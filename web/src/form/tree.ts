@@ -8,19 +8,28 @@ export type Answer = Place & { value: Value; notes?: string | null };
 export type Option = Schemas['QuestionOption'];
 
 /** A question at one path. An element is an instance of a unit, or a chosen option of a split question. */
-export type Node = { question: Question; path: Path; answer?: Answer; elements: { answer: Answer; children: Node[] }[] };
+export type Node = {
+  question: Question;
+  path: Path;
+  answer?: Answer;
+  elements: { answer: Answer; children: Node[] }[];
+};
 
-export const keyOf = ({ question, path }: Place): string => JSON.stringify([question, ...(path ?? []).flatMap(step => [step.question, step.element])]);
-export const elementOf = ({ question, path }: Place): string | undefined => path?.at(-1)?.question === question ? path.at(-1)?.element : undefined;
+export const keyOf = ({ question, path }: Place): string =>
+  JSON.stringify([question, ...(path ?? []).flatMap((step) => [step.question, step.element])]);
+export const elementOf = ({ question, path }: Place): string | undefined =>
+  path?.at(-1)?.question === question ? path.at(-1)?.element : undefined;
 export const hasElements = (question: Question): boolean => question.kind === 'unit' || question.split === true;
 
 /** The key of the node that shows this answer. An element's own path has one more step. */
-export const nodeKeyOf = (place: Place): string => keyOf(elementOf(place) ? { ...place, path: place.path?.slice(0, -1) } : place);
+export const nodeKeyOf = (place: Place): string =>
+  keyOf(elementOf(place) ? { ...place, path: place.path?.slice(0, -1) } : place);
 
 export function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
-    const name = key(item), group = groups.get(name);
+    const name = key(item),
+      group = groups.get(name);
     if (group) group.push(item);
     else groups.set(name, [item]);
   }
@@ -35,17 +44,22 @@ export class FormTree {
   readonly #frames = new Map<Question, string[]>();
   readonly #asked = new Set<string>();
 
-  constructor(questions: Question[], readonly answers: Answer[]) {
-    this.questions = new Map(questions.map(question => [question.id, question]));
+  constructor(
+    questions: Question[],
+    readonly answers: Answer[],
+  ) {
+    this.questions = new Map(questions.map((question) => [question.id, question]));
     this.#byNode = groupBy(answers, nodeKeyOf);
-    this.#byContainer = groupBy(questions, question => this.#frame(question).at(-1) ?? '');
+    this.#byContainer = groupBy(questions, (question) => this.#frame(question).at(-1) ?? '');
     this.roots = this.#nodes([]);
   }
 
   asks(place: Place): boolean {
     const question = this.questions.get(place.question);
     // A new form version can change a question's kind, which leaves answers of the wrong shape.
-    return question !== undefined && hasElements(question) === Boolean(elementOf(place)) && this.#asked.has(nodeKeyOf(place));
+    return (
+      question !== undefined && hasElements(question) === Boolean(elementOf(place)) && this.#asked.has(nodeKeyOf(place))
+    );
   }
 
   label(place: Place): string {
@@ -55,17 +69,23 @@ export class FormTree {
   /** What can be chosen. For a reference, these are the instances of its target among `answers`. */
   options(question: Question, answers: Answer[] = this.answers): Option[] {
     if (question.kind !== 'reference') return question.options ?? [];
-    return answers.filter(answer => answer.question === question.target).map(answer => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }));
+    return answers
+      .filter((answer) => answer.question === question.target)
+      .map((answer) => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }));
   }
 
   /** An answer as text. */
   describe(answer: Answer, answers: Answer[] = this.answers): string {
-    const question = this.questions.get(answer.question), options = question ? this.options(question, answers) : [];
-    return [question?.split ? elementOf(answer) : answer.value].flat().map(item => {
-      if (typeof item === 'boolean') return item ? 'Yes' : 'No';
-      if (typeof item === 'object') return `${item.time}: ${item.average}${item.error ? ` ± ${item.error}` : ''}`;
-      return options.find(option => option.id === item)?.label ?? String(item);
-    }).join('; ');
+    const question = this.questions.get(answer.question),
+      options = question ? this.options(question, answers) : [];
+    return [question?.split ? elementOf(answer) : answer.value]
+      .flat()
+      .map((item) => {
+        if (typeof item === 'boolean') return item ? 'Yes' : 'No';
+        if (typeof item === 'object') return `${item.time}: ${item.average}${item.error ? ` ± ${item.error}` : ''}`;
+        return options.find((option) => option.id === item)?.label ?? String(item);
+      })
+      .join('; ');
   }
 
   /** The enclosing questions that have elements, outermost first. */
@@ -75,7 +95,8 @@ export class FormTree {
       return above ? [...this.#frame(above), ...(hasElements(above) ? [above.id] : [])] : [];
     };
     if (!this.#frames.has(question)) {
-      const byUnit = below(question.unit), byParent = below(question.parent?.questionId);
+      const byUnit = below(question.unit),
+        byParent = below(question.parent?.questionId);
       this.#frames.set(question, byUnit.length > byParent.length ? byUnit : byParent);
     }
     return this.#frames.get(question)!;
@@ -84,19 +105,34 @@ export class FormTree {
   #applies(question: Question, path: Path): boolean {
     const parent = this.questions.get(question.parent?.questionId ?? '');
     if (!parent) return true;
-    const depth = this.#frame(parent).length, anyOf = question.parent?.anyOf ?? [];
-    const value = hasElements(parent) ? path[depth]?.element : this.#byNode.get(keyOf({ question: parent.id, path: path.slice(0, depth) }))?.[0]?.value;
-    return value !== undefined && this.#applies(parent, path) && (anyOf.length === 0 || [value].flat().some(item => anyOf.includes(String(item))));
+    const depth = this.#frame(parent).length,
+      anyOf = question.parent?.anyOf ?? [];
+    const value = hasElements(parent)
+      ? path[depth]?.element
+      : this.#byNode.get(keyOf({ question: parent.id, path: path.slice(0, depth) }))?.[0]?.value;
+    return (
+      value !== undefined &&
+      this.#applies(parent, path) &&
+      (anyOf.length === 0 || [value].flat().some((item) => anyOf.includes(String(item))))
+    );
   }
 
   #nodes(path: Path): Node[] {
-    return (this.#byContainer.get(path.at(-1)?.question ?? '') ?? []).filter(question => this.#applies(question, path)).map(question => {
-      const key = keyOf({ question: question.id, path }), answers = this.#byNode.get(key) ?? [];
-      this.#asked.add(key);
-      if (!hasElements(question)) return { question, path, answer: answers.find(answer => !elementOf(answer)), elements: [] };
-      const elements = answers.filter(elementOf).sort((a, b) => elementOf(a)!.localeCompare(elementOf(b)!));
-      return { question, path, elements: elements.map(answer => ({ answer, children: this.#nodes(answer.path!) })) };
-    });
+    return (this.#byContainer.get(path.at(-1)?.question ?? '') ?? [])
+      .filter((question) => this.#applies(question, path))
+      .map((question) => {
+        const key = keyOf({ question: question.id, path }),
+          answers = this.#byNode.get(key) ?? [];
+        this.#asked.add(key);
+        if (!hasElements(question))
+          return { question, path, answer: answers.find((answer) => !elementOf(answer)), elements: [] };
+        const elements = answers.filter(elementOf).sort((a, b) => elementOf(a)!.localeCompare(elementOf(b)!));
+        return {
+          question,
+          path,
+          elements: elements.map((answer) => ({ answer, children: this.#nodes(answer.path!) })),
+        };
+      });
   }
 }
 

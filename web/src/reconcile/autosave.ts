@@ -3,7 +3,8 @@ import type { Reconciliation, Schemas } from '@evidenced/client';
 import { bodyOf } from '../api';
 import type { Resolution } from './resolution';
 
-const DEBOUNCE_MS = 600, RETRY_MS = 5000;
+const DEBOUNCE_MS = 600,
+  RETRY_MS = 5000;
 
 export class Autosave {
   error: unknown = null;
@@ -14,7 +15,10 @@ export class Autosave {
   #queue = Promise.resolve();
   #timer = 0;
 
-  constructor(readonly task: Reconciliation, public resolution: Resolution) {
+  constructor(
+    readonly task: Reconciliation,
+    public resolution: Resolution,
+  ) {
     this.#stored = resolution;
   }
 
@@ -40,16 +44,23 @@ export class Autosave {
   }
 
   #enqueue(): Promise<void> {
-    return this.#queue = this.#queue.then(() => this.#write()).then(() => null, (error: unknown) => error).then(error => {
-      this.error = error;
-      this.onChange();
-    });
+    return (this.#queue = this.#queue
+      .then(() => this.#write())
+      .then(
+        () => null,
+        (error: unknown) => error,
+      )
+      .then((error) => {
+        this.error = error;
+        this.onChange();
+      }));
   }
 
   async #write(): Promise<void> {
     while (this.isDirty) {
       // A write whose response was lost must be repeated unchanged, or the next one would look stale.
-      const sent = this.#unconfirmed ?? this.resolution, fate = await this.task.autosave(sent, { patienceMs: RETRY_MS });
+      const sent = this.#unconfirmed ?? this.resolution,
+        fate = await this.task.autosave(sent, { patienceMs: RETRY_MS });
       const retry = fate.kind !== 'success' && (fate.kind !== 'refused' || fate.problem.retryable);
       this.#unconfirmed = retry ? sent : null;
       if (retry) this.#schedule(RETRY_MS);

@@ -10,7 +10,15 @@ import { count } from '../ui/format';
 import { useAction, useLoad, useNavigate, useRedraw, useWindowEvent } from '../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { Autosave } from './autosave';
-import { candidateLabel, choose, decidedKeys, finalAnswers, withoutHidden, type Resolution, type Row } from './resolution';
+import {
+  candidateLabel,
+  choose,
+  decidedKeys,
+  finalAnswers,
+  withoutHidden,
+  type Resolution,
+  type Row,
+} from './resolution';
 
 const TASK = '/studies/{study}/forms/{form}/task';
 
@@ -18,8 +26,12 @@ async function open(api: ProjectApi, ids: { study: string; form: string }) {
   await api.post(`${TASK}/start`, ids, {});
   const [record, comparison] = await Promise.all([api.get('/studies/{study}', ids), api.get(TASK, ids)]);
   const questions = await api.questions(ids.form, comparison.formVersion);
-  const { draft, saved, draftBaseVersion = null, task, refusedAutosave } = comparison, draftIsCurrent = draftBaseVersion === task.versionId;
-  const autosave = new Autosave(new Reconciliation(api.client, api.project, comparison), (draftIsCurrent && draft) || saved || { answers: [] });
+  const { draft, saved, draftBaseVersion = null, task, refusedAutosave } = comparison,
+    draftIsCurrent = draftBaseVersion === task.versionId;
+  const autosave = new Autosave(
+    new Reconciliation(api.client, api.project, comparison),
+    (draftIsCurrent && draft) || saved || { answers: [] },
+  );
   return { ids, record, comparison, questions, autosave, unsaved: (!draftIsCurrent && draft) || refusedAutosave };
 }
 
@@ -36,9 +48,14 @@ function Candidates({ row, candidates, decided, final, describe, onPick }: Candi
   return (
     <div class={`candidates ${decided ? '' : 'undecided'}`}>
       {Array.from({ length: candidates }, (_, index) => {
-        const label = candidateLabel(index), given = row.values.find(({ candidate }) => candidate === label);
+        const label = candidateLabel(index),
+          given = row.values.find(({ candidate }) => candidate === label);
         return (
-          <button type="button" aria-pressed={decided && JSON.stringify(given?.value) === JSON.stringify(final?.value)} onClick={() => onPick(given)}>
+          <button
+            type="button"
+            aria-pressed={decided && JSON.stringify(given?.value) === JSON.stringify(final?.value)}
+            onClick={() => onPick(given)}
+          >
             <small>Reviewer {label}</small>
             {given ? <span>{describe({ ...row, ...given })}</span> : <em>No answer</em>}
             {given?.notes && <small>Note: {given.notes}</small>}
@@ -50,16 +67,27 @@ function Candidates({ row, candidates, decided, final, describe, onPick }: Candi
 }
 
 function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> }) {
-  const { api, link } = useProject(), navigate = useNavigate(), action = useAction();
-  const { autosave, unsaved, comparison: { rows, candidates, task } } = opened, { resolution } = autosave;
+  const { api, link } = useProject(),
+    navigate = useNavigate(),
+    action = useAction();
+  const {
+      autosave,
+      unsaved,
+      comparison: { rows, candidates, task },
+    } = opened,
+    { resolution } = autosave;
   autosave.onChange = useRedraw();
-  useWindowEvent('beforeunload', event => autosave.isDirty && event.preventDefault());
+  useWindowEvent('beforeunload', (event) => autosave.isDirty && event.preventDefault());
 
-  const tree = new FormTree(opened.questions, finalAnswers(rows, resolution)), decided = decidedKeys(resolution);
-  const rowsByNode = groupBy(rows, nodeKeyOf), finals = new Map(tree.answers.map(answer => [keyOf(answer), answer]));
-  const instances = rows.filter(elementOf).map(row => ({ ...row, ...row.values[0]! }));
-  const remaining = rows.filter(row => !row.agreed && !decided.has(keyOf(row)) && tree.asks(row)).length;
-  const outdated = !autosave.claimHeld || [action.error, autosave.error].some(error => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
+  const tree = new FormTree(opened.questions, finalAnswers(rows, resolution)),
+    decided = decidedKeys(resolution);
+  const rowsByNode = groupBy(rows, nodeKeyOf),
+    finals = new Map(tree.answers.map((answer) => [keyOf(answer), answer]));
+  const instances = rows.filter(elementOf).map((row) => ({ ...row, ...row.values[0]! }));
+  const remaining = rows.filter((row) => !row.agreed && !decided.has(keyOf(row)) && tree.asks(row)).length;
+  const outdated =
+    !autosave.claimHeld ||
+    [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
 
   /** The server lines the instances up again, since the pairs may have changed. */
   async function replace(next: Resolution) {
@@ -81,20 +109,47 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
   }
 
   function pairButtons(row: Row, siblings: Row[]) {
-    const others = siblings.filter(other => !other.values.some(a => row.values.some(b => a.candidate === b.candidate)));
-    const pair = (other: Row) => replace({ ...resolution, pairs: [...resolution.pairs ?? [], { instance: elementOf(row)!, sameAs: elementOf(other)! }] });
-    return <div>{others.map(other => <Button action={action} kind="quiet" onClick={() => pair(other)}>Same as “{String(other.values[0]?.value)}”</Button>)}</div>;
+    const others = siblings.filter(
+      (other) => !other.values.some((a) => row.values.some((b) => a.candidate === b.candidate)),
+    );
+    const pair = (other: Row) =>
+      replace({
+        ...resolution,
+        pairs: [...(resolution.pairs ?? []), { instance: elementOf(row)!, sameAs: elementOf(other)! }],
+      });
+    return (
+      <div>
+        {others.map((other) => (
+          <Button action={action} kind="quiet" onClick={() => pair(other)}>
+            Same as “{String(other.values[0]?.value)}”
+          </Button>
+        ))}
+      </div>
+    );
   }
 
   function compare({ question, path }: Node) {
     const here = rowsByNode.get(keyOf({ question: question.id, path })) ?? [];
-    const shown = here.filter(row => !row.agreed || decided.has(keyOf(row)));
-    if (shown.length === 0) return here.length > 0 && <small class="agreed">✓ {candidates > 1 ? 'Reviewers agree' : 'From the only reviewer'}</small>;
-    return shown.map(row => <>
-      <Candidates row={row} candidates={candidates} decided={decided.has(keyOf(row))} final={finals.get(keyOf(row))}
-        describe={answer => tree.describe(answer, instances)} onPick={given => autosave.set(choose(resolution, row, given?.value, given?.notes))} />
-      {question.kind === 'unit' && !finals.has(keyOf(row)) && pairButtons(row, here)}
-    </>);
+    const shown = here.filter((row) => !row.agreed || decided.has(keyOf(row)));
+    if (shown.length === 0)
+      return (
+        here.length > 0 && (
+          <small class="agreed">✓ {candidates > 1 ? 'Reviewers agree' : 'From the only reviewer'}</small>
+        )
+      );
+    return shown.map((row) => (
+      <>
+        <Candidates
+          row={row}
+          candidates={candidates}
+          decided={decided.has(keyOf(row))}
+          final={finals.get(keyOf(row))}
+          describe={(answer) => tree.describe(answer, instances)}
+          onPick={(given) => autosave.set(choose(resolution, row, given?.value, given?.notes))}
+        />
+        {question.kind === 'unit' && !finals.has(keyOf(row)) && pairButtons(row, here)}
+      </>
+    ));
   }
 
   return (
@@ -102,32 +157,76 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
       {unsaved && (
         <Note>
           <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
-          <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => replace(unsaved)}>Restore it</Button>
+          <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => replace(unsaved)}>
+            Restore it
+          </Button>
         </Note>
       )}
-      <Questions tree={tree} error={action.error} disabled={action.busy} compare={compare} onChange={(...change) => autosave.set(choose(resolution, ...change))} />
+      <Questions
+        tree={tree}
+        error={action.error}
+        disabled={action.busy}
+        compare={compare}
+        onChange={(...change) => autosave.set(choose(resolution, ...change))}
+      />
       <div class="card row toolbar">
         {action.error ? <SubmitError error={action.error} tree={tree} /> : <ErrorNote error={autosave.error} />}
-        {outdated && <Note tone="warn"><span class="grow">This task has changed since you opened it.</span><Button action={action} onClick={reopen}>Open it again</Button></Note>}
+        {outdated && (
+          <Note tone="warn">
+            <span class="grow">This task has changed since you opened it.</span>
+            <Button action={action} onClick={reopen}>
+              Open it again
+            </Button>
+          </Note>
+        )}
         <span class="status" role="status">
-          {remaining === 0 ? <Badge tone="good">No differences left</Badge> : (
-            <button class="badge warn" onClick={() => document.querySelector<HTMLElement>('.undecided button')?.focus()}>{count(remaining, 'difference')} left</button>
-          )}
-          {' '}<small>{autosave.error ? 'Not saved' : autosave.isDirty ? 'Saving…' : decided.size > 0 && 'Draft saved'}</small>
+          {remaining === 0 ? (
+            <Badge tone="good">No differences left</Badge>
+          ) : (
+            <button
+              class="badge warn"
+              onClick={() => document.querySelector<HTMLElement>('.undecided button')?.focus()}
+            >
+              {count(remaining, 'difference')} left
+            </button>
+          )}{' '}
+          <small>
+            {autosave.error ? 'Not saved' : autosave.isDirty ? 'Saving…' : decided.size > 0 && 'Draft saved'}
+          </small>
         </span>
-        {resolution.pairs?.[0] && <Button action={action} kind="quiet" onClick={() => replace({ ...resolution, pairs: resolution.pairs?.slice(0, -1) })}>Undo pairing</Button>}
-        <Button action={action} onClick={release}>Leave for later</Button>
-        <Button action={action} kind="primary" onClick={publish}>Publish</Button>
+        {resolution.pairs?.[0] && (
+          <Button
+            action={action}
+            kind="quiet"
+            onClick={() => replace({ ...resolution, pairs: resolution.pairs?.slice(0, -1) })}
+          >
+            Undo pairing
+          </Button>
+        )}
+        <Button action={action} onClick={release}>
+          Leave for later
+        </Button>
+        <Button action={action} kind="primary" onClick={publish}>
+          Publish
+        </Button>
       </div>
     </div>
   );
 }
 
 export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
-  const { api } = useProject(), page = useLoad(() => open(api, { study, form: stage.formId! }));
+  const { api } = useProject(),
+    page = useLoad(() => open(api, { study, form: stage.formId! }));
   return (
     <Page title="Compare extractions" lead="Where the reviewers differ, pick one answer or enter your own.">
-      <Loaded from={page}>{opened => <div class="columns writing"><StudyText study={opened.record} /><Editor opened={opened} reopen={page.reload} /></div>}</Loaded>
+      <Loaded from={page}>
+        {(opened) => (
+          <div class="columns writing">
+            <StudyText study={opened.record} />
+            <Editor opened={opened} reopen={page.reload} />
+          </div>
+        )}
+      </Loaded>
     </Page>
   );
 }

@@ -18,15 +18,40 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
     setApproval((await api.succeeded(id)).result?.approval);
   }
   return (
-    <Card title={stage.name} actions={hasRole('admin') && (
-      <Button confirm="Publish the final answers of every study whose reviewers agree completely?" onClick={approve}>Accept all that agree</Button>
-    )}>
-      {approval && <Note tone="good">Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences, {approval.skipped} skipped.</Note>}
-      <PagedList load={page => api.get('/forms/{form}/tasks', { form }, page)} version={approval} empty="No extractions are waiting to be compared.">{task => <>
-        <span class="grow">{titleOf(task)}</span>
-        {(task.claim || task.assignment) && <Badge tone="info">{task.claim ? 'Started' : 'Assigned'}</Badge>}
-        <a class="button" href={link('reconcile', stage.id, task.studyId)}>Compare</a>
-      </>}</PagedList>
+    <Card
+      title={stage.name}
+      actions={
+        hasRole('admin') && (
+          <Button
+            confirm="Publish the final answers of every study whose reviewers agree completely?"
+            onClick={approve}
+          >
+            Accept all that agree
+          </Button>
+        )
+      }
+    >
+      {approval && (
+        <Note tone="good">
+          Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
+          {approval.skipped} skipped.
+        </Note>
+      )}
+      <PagedList
+        load={(page) => api.get('/forms/{form}/tasks', { form }, page)}
+        version={approval}
+        empty="No extractions are waiting to be compared."
+      >
+        {(task) => (
+          <>
+            <span class="grow">{titleOf(task)}</span>
+            {(task.claim || task.assignment) && <Badge tone="info">{task.claim ? 'Started' : 'Assigned'}</Badge>}
+            <a class="button" href={link('reconcile', stage.id, task.studyId)}>
+              Compare
+            </a>
+          </>
+        )}
+      </PagedList>
     </Card>
   );
 }
@@ -35,24 +60,48 @@ export function ConflictsPage() {
   const { api, stages, link } = useProject();
   return (
     <Page title="Conflicts" lead="You can decide the studies that you did not review yourself.">
-      {stages.map(({ id, name, profileId }) => profileId && (
-        <Card key={id} title={name}>
-          <PagedList load={page => api.get('/profiles/{profile}/conflicts', { profile: profileId }, page)} empty="No votes are in conflict.">{conflict => <>
-            <span class="grow">{titleOf(conflict)}</span>
-            <a class="button" href={link(conflict.own ? 'screen' : 'adjudicate', id, conflict.studyId)}>{conflict.own ? 'Revisit my vote' : 'Resolve'}</a>
-          </>}</PagedList>
-        </Card>
-      ))}
-      {stages.map(stage => stage.formId && <Tasks key={stage.id} stage={stage} form={stage.formId} />)}
+      {stages.map(
+        ({ id, name, profileId }) =>
+          profileId && (
+            <Card key={id} title={name}>
+              <PagedList
+                load={(page) => api.get('/profiles/{profile}/conflicts', { profile: profileId }, page)}
+                empty="No votes are in conflict."
+              >
+                {(conflict) => (
+                  <>
+                    <span class="grow">{titleOf(conflict)}</span>
+                    <a class="button" href={link(conflict.own ? 'screen' : 'adjudicate', id, conflict.studyId)}>
+                      {conflict.own ? 'Revisit my vote' : 'Resolve'}
+                    </a>
+                  </>
+                )}
+              </PagedList>
+            </Card>
+          ),
+      )}
+      {stages.map((stage) => stage.formId && <Tasks key={stage.id} stage={stage} form={stage.formId} />)}
     </Page>
   );
 }
 
-function Vote({ vote, label, profile }: { vote: Schemas['DecisionView']; label: string; profile: Schemas['ProfileView'] }) {
+function Vote({
+  vote,
+  label,
+  profile,
+}: {
+  vote: Schemas['DecisionView'];
+  label: string;
+  profile: Schemas['ProfileView'];
+}) {
   const reason = profile.definition?.exclusionReasons?.find(({ id }) => id === vote.reason);
-  const details = vote.subReasons?.map(id => reason?.subReasons?.find(option => option.id === id)?.label ?? id) ?? [];
+  const details =
+    vote.subReasons?.map((id) => reason?.subReasons?.find((option) => option.id === id)?.label ?? id) ?? [];
   return (
-    <Card title={`Reviewer ${label}`} actions={<Badge tone={vote.decision === 'include' ? 'good' : 'bad'}>{words(vote.decision)}</Badge>}>
+    <Card
+      title={`Reviewer ${label}`}
+      actions={<Badge tone={vote.decision === 'include' ? 'good' : 'bad'}>{words(vote.decision)}</Badge>}
+    >
       {vote.reason && <p>{[reason?.label ?? vote.reason, ...details].join(' · ')}</p>}
       {vote.notes && <p class="muted lines">{vote.notes}</p>}
     </Card>
@@ -60,22 +109,36 @@ function Vote({ vote, label, profile }: { vote: Schemas['DecisionView']; label: 
 }
 
 export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
-  const { api, link } = useProject(), navigate = useNavigate(), page = useLoad(() => loadScreening(api, stage, study));
+  const { api, link } = useProject(),
+    navigate = useNavigate(),
+    page = useLoad(() => loadScreening(api, stage, study));
   async function adjudicate(decision: Decision) {
-    await api.post('/stages/{stage}/studies/{study}/adjudication', { stage: stage.id, study }, { ...decision, inputs: page.value?.state.outcome?.inputs ?? [] });
+    await api.post(
+      '/stages/{stage}/studies/{study}/adjudication',
+      { stage: stage.id, study },
+      { ...decision, inputs: page.value?.state.outcome?.inputs ?? [] },
+    );
     navigate(link('conflicts'));
   }
   return (
     <Page title="Resolve a conflict" lead={stage.name}>
-      <Loaded from={page}>{({ record, profile, state }) => (
-        <div class="columns reading">
-          <div class="stack">
-            <StudyText study={record} />
-            <div class="columns">{state.votes?.map((vote, index) => <Vote vote={vote} label={candidateLabel(index)} profile={profile} />)}</div>
+      <Loaded from={page}>
+        {({ record, profile, state }) => (
+          <div class="columns reading">
+            <div class="stack">
+              <StudyText study={record} />
+              <div class="columns">
+                {state.votes?.map((vote, index) => (
+                  <Vote vote={vote} label={candidateLabel(index)} profile={profile} />
+                ))}
+              </div>
+            </div>
+            <div class="stack">
+              <DecisionPanel profile={profile} earlier={state.adjudication} onDecide={adjudicate} />
+            </div>
           </div>
-          <div class="stack"><DecisionPanel profile={profile} earlier={state.adjudication} onDecide={adjudicate} /></div>
-        </div>
-      )}</Loaded>
+        )}
+      </Loaded>
     </Page>
   );
 }

@@ -6,21 +6,36 @@ export type Resolution = Schemas['ResolutionInput'];
 export type Row = Schemas['ComparisonRow'];
 
 /** A to Z, then AA. */
-export const candidateLabel = (index: number): string => (index < 26 ? '' : candidateLabel(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + index % 26);
+export const candidateLabel = (index: number): string =>
+  (index < 26 ? '' : candidateLabel(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
 
-export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> => new Set([...answers, ...withdrawn ?? []].map(keyOf));
+export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
+  new Set([...answers, ...(withdrawn ?? [])].map(keyOf));
 
 export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
   const decided = decidedKeys(resolution);
-  const agreed = rows.filter(row => row.agreed && !decided.has(keyOf(row))).map(({ question, path, values }) =>
-    ({ question, path, value: values[0]!.value, notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null }));
+  const agreed = rows
+    .filter((row) => row.agreed && !decided.has(keyOf(row)))
+    .map(({ question, path, values }) => ({
+      question,
+      path,
+      value: values[0]!.value,
+      notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null,
+    }));
   return [...agreed, ...resolution.answers];
 }
 
 /** An undefined value leaves the question unanswered. */
-export function choose(resolution: Resolution, { question, path }: Place, value: Value | undefined, notes?: string | null): Resolution {
-  const key = keyOf({ question, path }), others = (place: Place) => keyOf(place) !== key;
-  const answers = resolution.answers.filter(others), withdrawn = resolution.withdrawn?.filter(others) ?? [];
+export function choose(
+  resolution: Resolution,
+  { question, path }: Place,
+  value: Value | undefined,
+  notes?: string | null,
+): Resolution {
+  const key = keyOf({ question, path }),
+    others = (place: Place) => keyOf(place) !== key;
+  const answers = resolution.answers.filter(others),
+    withdrawn = resolution.withdrawn?.filter(others) ?? [];
   if (value === undefined) withdrawn.push({ question, path });
   else answers.push({ question, path, value, notes, baseRevision: null });
   return { ...resolution, answers, withdrawn };
@@ -28,7 +43,11 @@ export function choose(resolution: Resolution, { question, path }: Place, value:
 
 /** What to publish: everything that the choices have made inapplicable is withdrawn. */
 export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTree): Resolution {
-  const hidden = rows.filter(row => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
+  const hidden = rows.filter((row) => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
   const asked = (place: Place) => tree.asks(place);
-  return { ...resolution, answers: resolution.answers.filter(asked), withdrawn: [...resolution.withdrawn?.filter(asked) ?? [], ...hidden] };
+  return {
+    ...resolution,
+    answers: resolution.answers.filter(asked),
+    withdrawn: [...(resolution.withdrawn?.filter(asked) ?? []), ...hidden],
+  };
 }

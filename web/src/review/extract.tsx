@@ -28,7 +28,11 @@ const STATUS: Record<Exclude<DraftStatus, 'idle'>, [string, Tone]> = {
 
 function statusOf({ status, sessionState }: Draft['state']): [string, Tone?] {
   if (status !== 'idle') return STATUS[status];
-  return sessionState === 'completed' ? ['Completed', 'good'] : sessionState === 'savedIncomplete' ? ['Saved', 'good'] : ['No changes'];
+  return sessionState === 'completed'
+    ? ['Completed', 'good']
+    : sessionState === 'savedIncomplete'
+      ? ['Saved', 'good']
+      : ['No changes'];
 }
 
 /** A draft must be closed before this tab opens the same one again. */
@@ -38,27 +42,45 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   const ids = { study, form: stage.formId! };
   await closing;
   const [record, { publishedVersion }, session] = await Promise.all([
-    api.get('/studies/{study}', ids), api.get('/forms/{form}', ids), api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
+    api.get('/studies/{study}', ids),
+    api.get('/forms/{form}', ids),
+    api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
   ]);
   if (!publishedVersion) throw new Error('This form has not been published yet.');
   const formVersion = (session?.versionId && session.formVersion) || publishedVersion;
   const questions = await api.questions(ids.form, formVersion);
   // Somebody who lost their slot can still read what they typed.
   let claimError: unknown;
-  const endClaim = session?.versionId ? null : await holdClaim(api, stage.id, study, signal).catch((error: unknown) => void (claimError = error));
+  const endClaim = session?.versionId
+    ? null
+    : await holdClaim(api, stage.id, study, signal).catch((error: unknown) => void (claimError = error));
   const { draft } = ok(await api.client.openDraft({ ...ids, project: api.project, stage: stage.id, formVersion }));
   const unwatch = watchPage(draft);
   onAbort(signal, () => {
     unwatch();
-    closing = draft.flush().catch(() => undefined).then(() => draft.close());
+    closing = draft
+      .flush()
+      .catch(() => undefined)
+      .then(() => draft.close());
   });
   return { record, questions, draft, endClaim, claimError, formVersion, publishedVersion };
 }
 
-function Editor({ stage, study, opened, reopen }: Props & { opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> }) {
-  const { api, link, archived } = useProject(), navigate = useNavigate(), action = useAction(), redraw = useRedraw();
-  const { draft, questions, publishedVersion } = opened, { versionId, changed, sessionState } = draft.state, canEdit = draft.state.canEdit && !archived;
-  const tree = new FormTree(questions, draft.allShown()), [status, tone] = statusOf(draft.state);
+function Editor({
+  stage,
+  study,
+  opened,
+  reopen,
+}: Props & { opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> }) {
+  const { api, link, archived } = useProject(),
+    navigate = useNavigate(),
+    action = useAction(),
+    redraw = useRedraw();
+  const { draft, questions, publishedVersion } = opened,
+    { versionId, changed, sessionState } = draft.state,
+    canEdit = draft.state.canEdit && !archived;
+  const tree = new FormTree(questions, draft.allShown()),
+    [status, tone] = statusOf(draft.state);
   const shared = { draft, tree, action };
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
@@ -72,43 +94,90 @@ function Editor({ stage, study, opened, reopen }: Props & { opened: Awaited<Retu
       {!versionId && !archived && <ErrorNote error={opened.claimError} />}
       {opened.formVersion < publishedVersion && (
         <Note>
-          <span class="grow">There is a newer version of this form. Your answers carry over, and you then need to complete it.</span>
-          <Button action={action} onClick={() => draft.upgrade(publishedVersion, INDEPENDENT).then(ok).then(reopen)}>Use version {publishedVersion}</Button>
+          <span class="grow">
+            There is a newer version of this form. Your answers carry over, and you then need to complete it.
+          </span>
+          <Button action={action} onClick={() => draft.upgrade(publishedVersion, INDEPENDENT).then(ok).then(reopen)}>
+            Use version {publishedVersion}
+          </Button>
         </Note>
       )}
       <ConflictCopies {...shared} />
-      <Questions tree={tree} error={action.error} disabled={!canEdit} onChange={(place, value, notes) => {
-        if (value === undefined) draft.withdraw(place);
-        else draft.answer(place, value, notes);
-        redraw();
-      }} />
+      <Questions
+        tree={tree}
+        error={action.error}
+        disabled={!canEdit}
+        onChange={(place, value, notes) => {
+          if (value === undefined) draft.withdraw(place);
+          else draft.answer(place, value, notes);
+          redraw();
+        }}
+      />
       <LeftoverAnswers {...shared} />
       <div class="card row toolbar">
         <DraftWarnings {...shared} />
         <SubmitError error={action.error} tree={tree} />
         <ChangedElsewhere {...shared} />
-        <span class="status" role="status"><Badge tone={tone}>{status}</Badge></span>
+        <span class="status" role="status">
+          <Badge tone={tone}>{status}</Badge>
+        </span>
         {!versionId && changed === 0 && (
-          <Button action={action} kind="quiet" onClick={() => api.post('/stages/{stage}/studies/{study}/skip', { stage: stage.id, study }).then(advance)}>Skip</Button>
+          <Button
+            action={action}
+            kind="quiet"
+            onClick={() => api.post('/stages/{stage}/studies/{study}/skip', { stage: stage.id, study }).then(advance)}
+          >
+            Skip
+          </Button>
         )}
         {changed > 0 && canEdit && (
-          <Button action={action} kind="quiet" confirm="Discard everything you entered since the last Save?" onClick={() => draft.discard().then(ok)}>Discard</Button>
+          <Button
+            action={action}
+            kind="quiet"
+            confirm="Discard everything you entered since the last Save?"
+            onClick={() => draft.discard().then(ok)}
+          >
+            Discard
+          </Button>
         )}
-        <Button action={action} disabled={!canEdit || changed === 0} onClick={() => draft.save(INDEPENDENT).then(ok).then(opened.endClaim)}
-          confirm={sessionState === 'completed' ? 'Saving marks this form as unfinished until you complete it again. Continue?' : undefined}>Save</Button>
-        <Button action={action} disabled={!canEdit} kind="primary" onClick={() => draft.complete(INDEPENDENT).then(ok).then(advance)}>Complete</Button>
+        <Button
+          action={action}
+          disabled={!canEdit || changed === 0}
+          onClick={() => draft.save(INDEPENDENT).then(ok).then(opened.endClaim)}
+          confirm={
+            sessionState === 'completed'
+              ? 'Saving marks this form as unfinished until you complete it again. Continue?'
+              : undefined
+          }
+        >
+          Save
+        </Button>
+        <Button
+          action={action}
+          disabled={!canEdit}
+          kind="primary"
+          onClick={() => draft.complete(INDEPENDENT).then(ok).then(advance)}
+        >
+          Complete
+        </Button>
       </div>
     </div>
   );
 }
 
 export function ExtractPage(props: Props) {
-  const { api } = useProject(), page = useLoad(signal => open(api, props, signal));
+  const { api } = useProject(),
+    page = useLoad((signal) => open(api, props, signal));
   return (
     <Page title={props.stage.name} lead="Your answers are stored as you type. Complete the form to hand it in.">
-      <Loaded from={page}>{opened => (
-        <div class="columns writing"><StudyText study={opened.record} /><Editor {...props} opened={opened} reopen={page.reload} /></div>
-      )}</Loaded>
+      <Loaded from={page}>
+        {(opened) => (
+          <div class="columns writing">
+            <StudyText study={opened.record} />
+            <Editor {...props} opened={opened} reopen={page.reload} />
+          </div>
+        )}
+      </Loaded>
     </Page>
   );
 }

@@ -6,7 +6,8 @@ import { useLoad, type Loading } from '../ui/hooks';
 import { Badge, Card, Page, PagedList } from '../ui/layout';
 
 export function InboxPage({ inbox }: { inbox: Loading<{ unread: number }> }) {
-  const { api, link, stages } = useProject(), { notices, reads } = api.client;
+  const { api, link, stages } = useProject(),
+    { notices, reads } = api.client;
   const mail = useLoad(async () => ok(await reads.get('/v1/me/mail', {})).value);
   const markRead = (ids: string[]) => notices.markRead(api.project, ids).then(bodyOf);
 
@@ -21,20 +22,43 @@ export function InboxPage({ inbox }: { inbox: Loading<{ unread: number }> }) {
   }
 
   return (
-    <Page title="Inbox" actions={<>
-      {mail.value?.available && (
-        <Button onClick={() => notices.setMail(!mail.value?.enabled).then(bodyOf).then(mail.reload)}>{mail.value.enabled ? 'Stop emails' : 'Email me these'}</Button>
-      )}
-      <Button disabled={!inbox.value?.unread} onClick={markAllRead}>Mark all as read</Button>
-    </>}>
+    <Page
+      title="Inbox"
+      actions={
+        <>
+          {mail.value?.available && (
+            <Button onClick={() => notices.setMail(!mail.value?.enabled).then(bodyOf).then(mail.reload)}>
+              {mail.value.enabled ? 'Stop emails' : 'Email me these'}
+            </Button>
+          )}
+          <Button disabled={!inbox.value?.unread} onClick={markAllRead}>
+            Mark all as read
+          </Button>
+        </>
+      }
+    >
       <Card>
-        <PagedList load={page => api.get('/inbox', {}, page)} version={inbox.value} empty="You have no notices.">{notice => <>
-          <div class="grow"><p>{notice.read ? notice.message : <b>{notice.message}</b>}</p><small>{dateTime(notice.at)}</small></div>
-          {stages.map(({ id, formId, profileId, name }) => notice.subjectId && [id, formId, profileId].includes(notice.subjectId) && <Badge>{name}</Badge>)}
-          {notice.resolved && <Badge>Resolved</Badge>}
-          {notice.studyId && <a href={link('studies', notice.studyId)}>Open the study</a>}
-          {!notice.read && <Button kind="quiet" onClick={() => markRead([notice.id]).then(inbox.reload)}>Mark as read</Button>}
-        </>}</PagedList>
+        <PagedList load={(page) => api.get('/inbox', {}, page)} version={inbox.value} empty="You have no notices.">
+          {(notice) => (
+            <>
+              <div class="grow">
+                <p>{notice.read ? notice.message : <b>{notice.message}</b>}</p>
+                <small>{dateTime(notice.at)}</small>
+              </div>
+              {stages.map(
+                ({ id, formId, profileId, name }) =>
+                  notice.subjectId && [id, formId, profileId].includes(notice.subjectId) && <Badge>{name}</Badge>,
+              )}
+              {notice.resolved && <Badge>Resolved</Badge>}
+              {notice.studyId && <a href={link('studies', notice.studyId)}>Open the study</a>}
+              {!notice.read && (
+                <Button kind="quiet" onClick={() => markRead([notice.id]).then(inbox.reload)}>
+                  Mark as read
+                </Button>
+              )}
+            </>
+          )}
+        </PagedList>
       </Card>
     </Page>
   );

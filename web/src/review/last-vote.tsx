@@ -6,6 +6,13 @@ import { useProject } from '../context';
 export const lastVotes = new Map<string, { study: string; decision: Schemas['Verdict'] }>();
 
 export function LastVote({ stage }: { stage: string }) {
-  const { link } = useProject(), vote = lastVotes.get(stage);
-  return vote ? <>You voted to {vote.decision} the previous study. <a href={link('screen', stage, vote.study)}>Change that vote</a></> : <>&nbsp;</>;
+  const { link } = useProject(),
+    vote = lastVotes.get(stage);
+  return vote ? (
+    <>
+      You voted to {vote.decision} the previous study. <a href={link('screen', stage, vote.study)}>Change that vote</a>
+    </>
+  ) : (
+    <>&nbsp;</>
+  );
 }

@@ -20,7 +20,12 @@ const REASONS: Record<Schemas['EmptyReason'], string> = {
 };
 
 /** Claims the study until `signal` aborts. Call the result once a vote, Save or skip has ended the claim. */
-export async function holdClaim(api: ProjectApi, stage: string, study: string, signal: AbortSignal): Promise<() => void> {
+export async function holdClaim(
+  api: ProjectApi,
+  stage: string,
+  study: string,
+  signal: AbortSignal,
+): Promise<() => void> {
   let { claim } = ok(await api.client.claims.open({ project: api.project, stage, study }, { signal }));
   onAbort(signal, () => claim?.leave(true));
   return () => {
@@ -32,23 +37,42 @@ export async function holdClaim(api: ProjectApi, stage: string, study: string, s
 export function NextPage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
   const [includeSkipped, setIncludeSkipped] = useState(false);
-  const next = useLoad(async signal => {
-    const { claim, receipt } = ok(await api.client.claims.next({ project: api.project, stage: stage.id }, { includeSkipped, signal }));
-    claim?.stop();
-    if (claim && !signal.aborted) location.replace(link(claim.view.kind === 'formSlot' ? 'extract' : 'screen', stage.id, claim.view.studyId));
-    return receipt.reason;
-  }, [includeSkipped]);
+  const next = useLoad(
+    async (signal) => {
+      const { claim, receipt } = ok(
+        await api.client.claims.next({ project: api.project, stage: stage.id }, { includeSkipped, signal }),
+      );
+      claim?.stop();
+      if (claim && !signal.aborted)
+        location.replace(link(claim.view.kind === 'formSlot' ? 'extract' : 'screen', stage.id, claim.view.studyId));
+      return receipt.reason;
+    },
+    [includeSkipped],
+  );
   return (
     <Page title={stage.name} lead={<LastVote stage={stage.id} />}>
-      <Loaded from={next}>{reason => reason && (
-        <Card>
-          <Empty><strong>Nothing to review right now</strong>{REASONS[reason]}</Empty>
-          <div class="row centered">
-            <a class="button primary" href={link()}>Back to my work</a>
-            {reason === 'onlySkipped' ? <button onClick={() => setIncludeSkipped(true)}>Review a skipped study</button> : <button onClick={next.reload}>Check again</button>}
-          </div>
-        </Card>
-      )}</Loaded>
+      <Loaded from={next}>
+        {(reason) =>
+          reason && (
+            <Card>
+              <Empty>
+                <strong>Nothing to review right now</strong>
+                {REASONS[reason]}
+              </Empty>
+              <div class="row centered">
+                <a class="button primary" href={link()}>
+                  Back to my work
+                </a>
+                {reason === 'onlySkipped' ? (
+                  <button onClick={() => setIncludeSkipped(true)}>Review a skipped study</button>
+                ) : (
+                  <button onClick={next.reload}>Check again</button>
+                )}
+              </div>
+            </Card>
+          )
+        }
+      </Loaded>
     </Page>
   );
 }

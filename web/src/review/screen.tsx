@@ -8,8 +8,10 @@ import { holdClaim } from './next';
 import { StudyText } from './study';
 
 export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
-  const { api, link } = useProject(), navigate = useNavigate(), ids = { stage: stage.id, study };
-  const page = useLoad(async signal => {
+  const { api, link } = useProject(),
+    navigate = useNavigate(),
+    ids = { stage: stage.id, study };
+  const page = useLoad(async (signal) => {
     const screening = await loadScreening(api, stage, study);
     return { ...screening, endClaim: screening.state.own ? null : await holdClaim(api, stage.id, study, signal) };
   });
@@ -27,13 +29,31 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
 
   const skip = () => api.post('/stages/{stage}/studies/{study}/skip', ids).then(advance);
   return (
-    <Page title={stage.name} lead={lastVotes.has(stage.id) && !page.value?.state.own ? <LastVote stage={stage.id} /> : 'Other reviewers do not see your vote.'}>
-      <Loaded from={page}>{({ record, profile, state }) => (
-        <div class="columns reading">
-          <StudyText study={record} />
-          <div class="stack"><DecisionPanel profile={profile} earlier={state.own} onDecide={vote} onSkip={state.own ? undefined : skip} /></div>
-        </div>
-      )}</Loaded>
+    <Page
+      title={stage.name}
+      lead={
+        lastVotes.has(stage.id) && !page.value?.state.own ? (
+          <LastVote stage={stage.id} />
+        ) : (
+          'Other reviewers do not see your vote.'
+        )
+      }
+    >
+      <Loaded from={page}>
+        {({ record, profile, state }) => (
+          <div class="columns reading">
+            <StudyText study={record} />
+            <div class="stack">
+              <DecisionPanel
+                profile={profile}
+                earlier={state.own}
+                onDecide={vote}
+                onSkip={state.own ? undefined : skip}
+              />
+            </div>
+          </div>
+        )}
+      </Loaded>
     </Page>
   );
 }

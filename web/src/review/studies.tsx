@@ -11,7 +11,9 @@ import { citation, StudyText } from './study';
 const TONES = { Included: 'good', Excluded: 'bad', Conflict: 'warn', Pending: 'info' } as const;
 
 export function StudiesPage() {
-  const { api, link } = useProject(), [q, setQ] = useState(''), [indexing, setIndexing] = useState(false);
+  const { api, link } = useProject(),
+    [q, setQ] = useState(''),
+    [indexing, setIndexing] = useState(false);
   async function load(page: { cursor?: string }) {
     if (!q) return api.get('/studies', {}, page);
     const found = await api.get('/search', {}, { ...page, q });
@@ -20,14 +22,27 @@ export function StudiesPage() {
   }
   return (
     <Page title="Studies">
-      <Form inline submit="Search" onSubmit={data => setQ(textOf(data, 'q'))}>
-        <Field label="Title, author, DOI or other identifier"><input type="search" name="q" /></Field>
+      <Form inline submit="Search" onSubmit={(data) => setQ(textOf(data, 'q'))}>
+        <Field label="Title, author, DOI or other identifier">
+          <input type="search" name="q" />
+        </Field>
       </Form>
       {q && indexing && <Note>The search index is still being built, so some studies may be missing.</Note>}
       <Card>
-        <PagedList<Schemas['StudyRow'] & { id: string }> key={q} load={load} empty={q ? 'No study matches.' : 'No studies have been imported yet.'}>{study =>
-          <div><a href={link('studies', study.id)}>{titleOf(study)}</a><p><small>{citation(study)}</small></p></div>
-        }</PagedList>
+        <PagedList<Schemas['StudyRow'] & { id: string }>
+          key={q}
+          load={load}
+          empty={q ? 'No study matches.' : 'No studies have been imported yet.'}
+        >
+          {(study) => (
+            <div>
+              <a href={link('studies', study.id)}>{titleOf(study)}</a>
+              <p>
+                <small>{citation(study)}</small>
+              </p>
+            </div>
+          )}
+        </PagedList>
       </Card>
     </Page>
   );
@@ -35,31 +50,56 @@ export function StudiesPage() {
 
 function StageState({ stage, study }: { stage: Schemas['StageView']; study: Schemas['StudyView'] }) {
   const { link, hasRole } = useProject();
-  const screening = study.screening?.find(({ profileId }) => profileId === stage.profileId), result = screening?.outcome?.finalResult;
+  const screening = study.screening?.find(({ profileId }) => profileId === stage.profileId),
+    result = screening?.outcome?.finalResult;
   const form = study.forms.find(({ formId }) => formId === stage.formId);
-  const linkTo = (page: string, text: string) => hasRole('reviewer') && <a href={link(page, stage.id, study.id)}>{text}</a>;
+  const linkTo = (page: string, text: string) =>
+    hasRole('reviewer') && <a href={link(page, stage.id, study.id)}>{text}</a>;
   return (
     <Card title={stage.name} actions={result && <Badge tone={TONES[result]}>{result}</Badge>}>
       {stage.profileId && (
-        <p>{count(screening?.voteCount ?? 0, 'vote')}. {screening?.own && `Yours: ${screening.own.decision}.`} {linkTo('screen', screening?.own ? 'Change' : 'Vote')}</p>
+        <p>
+          {count(screening?.voteCount ?? 0, 'vote')}. {screening?.own && `Yours: ${screening.own.decision}.`}{' '}
+          {linkTo('screen', screening?.own ? 'Change' : 'Vote')}
+        </p>
       )}
-      {stage.formId && <p>{form?.completed ?? 0} completed. {form?.own && `Yours: ${words(form.own.state).toLowerCase()}.`} {linkTo('extract', 'Open the form')}</p>}
+      {stage.formId && (
+        <p>
+          {form?.completed ?? 0} completed. {form?.own && `Yours: ${words(form.own.state).toLowerCase()}.`}{' '}
+          {linkTo('extract', 'Open the form')}
+        </p>
+      )}
     </Card>
   );
 }
 
 export function StudyPage({ study }: { study: string }) {
-  const { api, stages, link } = useProject(), page = useLoad(() => api.get('/studies/{study}', { study }));
+  const { api, stages, link } = useProject(),
+    page = useLoad(() => api.get('/studies/{study}', { study }));
   const removed = page.value?.removed;
   return (
     <Page title="Study">
-      {removed && <Note tone="warn">{removed.mergedInto ? <a href={link('studies', removed.mergedInto)}>Merged into another study</a> : `Removed: ${removed.reason}`}</Note>}
-      <Loaded from={page}>{record => (
-        <div class="columns reading">
-          <StudyText study={record} />
-          <div class="stack">{stages.map(stage => <StageState stage={stage} study={record} />)}</div>
-        </div>
-      )}</Loaded>
+      {removed && (
+        <Note tone="warn">
+          {removed.mergedInto ? (
+            <a href={link('studies', removed.mergedInto)}>Merged into another study</a>
+          ) : (
+            `Removed: ${removed.reason}`
+          )}
+        </Note>
+      )}
+      <Loaded from={page}>
+        {(record) => (
+          <div class="columns reading">
+            <StudyText study={record} />
+            <div class="stack">
+              {stages.map((stage) => (
+                <StageState stage={stage} study={record} />
+              ))}
+            </div>
+          </div>
+        )}
+      </Loaded>
     </Page>
   );
 }

@@ -3,7 +3,8 @@ import { titleOf } from '../ui/format';
 
 type Study = Schemas['StudyRow'];
 
-export const citation = (study: Study): string => [study.authors, study.journal, study.year].filter(Boolean).join(' · ');
+export const citation = (study: Study): string =>
+  [study.authors, study.journal, study.year].filter(Boolean).join(' · ');
 
 export function StudyText({ study }: { study: Study }) {
   const links = [
@@ -15,9 +16,24 @@ export function StudyText({ study }: { study: Study }) {
     <article class="card stack study" tabIndex={0}>
       <h2 dir="auto">{titleOf(study)}</h2>
       <p class="muted">{citation(study)}</p>
-      {study.abstract ? <p class="abstract" dir="auto">{study.abstract}</p> : <p class="muted">This record has no abstract.</p>}
+      {study.abstract ? (
+        <p class="abstract" dir="auto">
+          {study.abstract}
+        </p>
+      ) : (
+        <p class="muted">This record has no abstract.</p>
+      )}
       {study.keywords && <small>Keywords: {study.keywords}</small>}
-      <div class="row">{links.map(([label, href]) => href && <a href={href} target="_blank" rel="noreferrer">{label}</a>)}</div>
+      <div class="row">
+        {links.map(
+          ([label, href]) =>
+            href && (
+              <a href={href} target="_blank" rel="noreferrer">
+                {label}
+              </a>
+            ),
+        )}
+      </div>
     </article>
   );
 }

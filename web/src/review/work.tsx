@@ -8,11 +8,14 @@ import { ProgressBars } from './progress';
 function StageCard({ stage }: { stage: Schemas['StageView'] }) {
   const { api, archived, link, hasRole } = useProject();
   const progress = useLoad(() => api.get('/stages/{stage}/progress', { stage: stage.id }));
-  const start = !archived && hasRole('reviewer') && stage.source !== 'external' &&
-    <a class={`button ${progress.value?.studies ? 'primary' : ''}`} href={link('next', stage.id)}>{stage.profileId ? 'Screen studies' : 'Extract data'}</a>;
+  const start = !archived && hasRole('reviewer') && stage.source !== 'external' && (
+    <a class={`button ${progress.value?.studies ? 'primary' : ''}`} href={link('next', stage.id)}>
+      {stage.profileId ? 'Screen studies' : 'Extract data'}
+    </a>
+  );
   return (
     <Card title={stage.name} actions={stage.status === 'Active' ? start : <Badge tone="good">{stage.status}</Badge>}>
-      <Loaded from={progress}>{value => <ProgressBars progress={value} blinded={hasRole('reviewer')} />}</Loaded>
+      <Loaded from={progress}>{(value) => <ProgressBars progress={value} blinded={hasRole('reviewer')} />}</Loaded>
     </Card>
   );
 }
@@ -23,21 +26,54 @@ export function WorkPage() {
   return (
     <Page title="My work" lead="Where the review stands, and what is waiting for you.">
       {hasRole('admin') && first.value?.items.length === 0 && (
-        <Note><p>To get started, <a href={link('import')}>import your search results</a> and <a href={link('team')}>invite your team</a>.</p></Note>
+        <Note>
+          <p>
+            To get started, <a href={link('import')}>import your search results</a> and{' '}
+            <a href={link('team')}>invite your team</a>.
+          </p>
+        </Note>
       )}
-      {stages.length === 0 && <Card><Empty>This project has no stages yet.</Empty></Card>}
-      {stages.map(stage => <StageCard key={stage.id} stage={stage} />)}
-      {hasRole('admin') && !hasRole('reviewer') && <p class="muted">To review studies yourself, <a href={link('team')}>add the Reviewer role</a> to your name.</p>}
+      {stages.length === 0 && (
+        <Card>
+          <Empty>This project has no stages yet.</Empty>
+        </Card>
+      )}
+      {stages.map((stage) => (
+        <StageCard key={stage.id} stage={stage} />
+      ))}
+      {hasRole('admin') && !hasRole('reviewer') && (
+        <p class="muted">
+          To review studies yourself, <a href={link('team')}>add the Reviewer role</a> to your name.
+        </p>
+      )}
       {hasRole('reviewer') && (
         <Card title="Unfinished forms">
-          <PagedList load={page => api.get('/work', {}, page)} empty="You have no unfinished forms.">{work => <>
-            <a class="grow" href={work.stageId ? link('extract', work.stageId, work.studyId) : link('studies', work.studyId)}>{titleOf(work)}</a>
-            <Badge tone={work.needsUpdating ? 'warn' : 'info'}>{work.needsUpdating ? 'Needs updating' : work.hasDraft ? 'Draft' : 'Saved'}</Badge>
-          </>}</PagedList>
-          <PagedList load={page => api.get('/requested-reviews', {}, page)} empty={null}>{request => <>
-            <div class="grow"><a href={link('studies', request.studyId)}>{titleOf(request)}</a><p>{request.message}</p></div>
-            <Badge tone="warn">Review requested</Badge>
-          </>}</PagedList>
+          <PagedList load={(page) => api.get('/work', {}, page)} empty="You have no unfinished forms.">
+            {(work) => (
+              <>
+                <a
+                  class="grow"
+                  href={work.stageId ? link('extract', work.stageId, work.studyId) : link('studies', work.studyId)}
+                >
+                  {titleOf(work)}
+                </a>
+                <Badge tone={work.needsUpdating ? 'warn' : 'info'}>
+                  {work.needsUpdating ? 'Needs updating' : work.hasDraft ? 'Draft' : 'Saved'}
+                </Badge>
+              </>
+            )}
+          </PagedList>
+          <PagedList load={(page) => api.get('/requested-reviews', {}, page)} empty={null}>
+            {(request) => (
+              <>
+                <div class="grow">
+                  <a href={link('studies', request.studyId)}>{titleOf(request)}</a>
+                  <p>{request.message}</p>
+                </div>
+                <Badge tone="warn">Review requested</Badge>
+              </>
+            )}
+          </PagedList>
         </Card>
       )}
     </Page>

@@ -4,44 +4,82 @@ import { useAction, type Action } from './hooks';
 import { ErrorNote } from './layout';
 
 type Children = { children?: ComponentChildren };
-type ButtonProps = Children & { onClick: () => unknown; kind?: 'primary' | 'danger' | 'quiet'; disabled?: boolean; confirm?: string; action?: Action };
+type ButtonProps = Children & {
+  onClick: () => unknown;
+  kind?: 'primary' | 'danger' | 'quiet';
+  disabled?: boolean;
+  confirm?: string;
+  action?: Action;
+};
 
 /** With a shared `action`, its owner shows the failure. */
 export function Button({ onClick, kind, disabled, confirm, action, children }: ButtonProps) {
-  const own = useAction(), { busy, run } = action ?? own;
-  return <>
-    <button type="button" class={kind} disabled={disabled} aria-disabled={busy || undefined} onClick={() => (!confirm || window.confirm(confirm)) && run(onClick)}>
-      {children}
-    </button>
-    <ErrorNote error={own.error} />
-  </>;
+  const own = useAction(),
+    { busy, run } = action ?? own;
+  return (
+    <>
+      <button
+        type="button"
+        class={kind}
+        disabled={disabled}
+        aria-disabled={busy || undefined}
+        onClick={() => (!confirm || window.confirm(confirm)) && run(onClick)}
+      >
+        {children}
+      </button>
+      <ErrorNote error={own.error} />
+    </>
+  );
 }
 
 export function Field({ label, hint, children }: Children & { label: string; hint?: string }) {
-  return <label class="field"><strong>{label}</strong>{hint && <small>{hint}</small>}{children}</label>;
+  return (
+    <label class="field">
+      <strong>{label}</strong>
+      {hint && <small>{hint}</small>}
+      {children}
+    </label>
+  );
 }
 
 type ChoiceProps = Children & { type?: 'radio' | 'checkbox'; name?: string; checked: boolean; onChange: () => void };
 
 export function Choice({ type = 'checkbox', children, ...input }: ChoiceProps) {
-  return <label class="choice"><input type={type} {...input} /><span>{children}</span></label>;
+  return (
+    <label class="choice">
+      <input type={type} {...input} />
+      <span>{children}</span>
+    </label>
+  );
 }
 
 export const textOf = (data: FormData, name: string): string => String(data.get(name) ?? '').trim();
 
-type FormProps = Children & { submit: string; onSubmit: (data: FormData) => unknown; onInput?: () => void; inline?: boolean };
+type FormProps = Children & {
+  submit: string;
+  onSubmit: (data: FormData) => unknown;
+  onInput?: () => void;
+  inline?: boolean;
+};
 
 export function Form({ submit, onSubmit, onInput, inline, children }: FormProps) {
   const { busy, error, run } = useAction();
   return (
-    <form onInput={onInput} onSubmit={event => {
-      event.preventDefault();
-      const data = new FormData(event.currentTarget);
-      void run(() => onSubmit(data));
-    }}>
+    <form
+      onInput={onInput}
+      onSubmit={(event) => {
+        event.preventDefault();
+        const data = new FormData(event.currentTarget);
+        void run(() => onSubmit(data));
+      }}
+    >
       <fieldset class={inline ? 'row inline' : 'stack'} disabled={busy}>
         {children}
-        <div><button class="primary" aria-disabled={busy || undefined}>{submit}</button></div>
+        <div>
+          <button class="primary" aria-disabled={busy || undefined}>
+            {submit}
+          </button>
+        </div>
         <ErrorNote error={error} />
       </fieldset>
     </form>

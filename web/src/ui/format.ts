@@ -1,10 +1,14 @@
-export const count = (n: number, singular: string, plural = `${singular}s`): string => `${n.toLocaleString('en')} ${n === 1 ? singular : plural}`;
+export const count = (n: number, singular: string, plural = `${singular}s`): string =>
+  `${n.toLocaleString('en')} ${n === 1 ? singular : plural}`;
 
-export const dateTime = (instant: string): string => new Date(instant).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+export const dateTime = (instant: string): string =>
+  new Date(instant).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** `needsUpdating` as "Needs updating". */
-export const words = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1).replace(/[A-Z]/g, letter => ` ${letter.toLowerCase()}`);
+export const words = (name: string): string =>
+  name.charAt(0).toUpperCase() + name.slice(1).replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 export const titleOf = (study: { title?: string | null }): string => study.title || 'Untitled study';
 
-export const toggled = <T>(items: T[], item: T): T[] => items.includes(item) ? items.filter(other => other !== item) : [...items, item];
+export const toggled = <T>(items: T[], item: T): T[] =>
+  items.includes(item) ? items.filter((other) => other !== item) : [...items, item];

@@ -8,8 +8,11 @@ export function useLoad<T>(load: (signal: AbortSignal) => Promise<T>, keys: unkn
   const current = useRef<AbortController>();
   async function reload() {
     current.current?.abort();
-    const { signal } = current.current = new AbortController();
-    const next = await load(signal).then(value => ({ value }), (error: unknown) => ({ error }));
+    const { signal } = (current.current = new AbortController());
+    const next = await load(signal).then(
+      (value) => ({ value }),
+      (error: unknown) => ({ error }),
+    );
     if (!signal.aborted) setState(next);
   }
   useLayoutEffect(() => {
@@ -34,14 +37,22 @@ export function useAction(): Action {
     if (running.current) return;
     running.current = true;
     setState({ busy: true, error: null });
-    const error = await Promise.resolve().then(work).then(() => null, (thrown: unknown) => thrown);
+    const error = await Promise.resolve()
+      .then(work)
+      .then(
+        () => null,
+        (thrown: unknown) => thrown,
+      );
     running.current = false;
     setState({ busy: false, error });
   }
   return { ...state, run };
 }
 
-export function useWindowEvent<K extends keyof WindowEventMap>(type: K, listener: (event: WindowEventMap[K]) => void): void {
+export function useWindowEvent<K extends keyof WindowEventMap>(
+  type: K,
+  listener: (event: WindowEventMap[K]) => void,
+): void {
   useLayoutEffect(() => {
     addEventListener(type, listener);
     return () => removeEventListener(type, listener);
@@ -51,7 +62,12 @@ export function useWindowEvent<K extends keyof WindowEventMap>(type: K, listener
 /** Navigates only while the component is shown, so a late response cannot replace a page that was opened since. */
 export function useNavigate(): (url: string, how?: 'assign' | 'replace') => void {
   const shown = useRef(true);
-  useLayoutEffect(() => () => { shown.current = false; }, []);
+  useLayoutEffect(
+    () => () => {
+      shown.current = false;
+    },
+    [],
+  );
   return (url, how = 'assign') => {
     if (shown.current) location[how](url);
   };
@@ -60,5 +76,5 @@ export function useNavigate(): (url: string, how?: 'assign' | 'replace') => void
 /** For state that lives outside the component. */
 export function useRedraw(): () => void {
   const [, setCount] = useState(0);
-  return () => setCount(count => count + 1);
+  return () => setCount((count) => count + 1);
 }

@@ -8,51 +8,107 @@ import { useLoad, type Loading } from './hooks';
 type Children = { children?: ComponentChildren };
 export type Tone = 'good' | 'bad' | 'warn' | 'info';
 
-export function Page({ title, lead, actions, children }: Children & { title: string; lead?: ComponentChildren; actions?: ComponentChildren }) {
+export function Page({
+  title,
+  lead,
+  actions,
+  children,
+}: Children & { title: string; lead?: ComponentChildren; actions?: ComponentChildren }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     document.title = `${title} · evidenced`;
     heading.current?.focus({ preventScroll: true });
     scrollTo(0, 0);
   }, [title]);
-  return <>
-    <div class="row">
-      <div class="grow"><h1 ref={heading} tabIndex={-1}>{title}</h1>{lead && <p class="muted">{lead}</p>}</div>
-      {actions}
-    </div>
-    {children}
-  </>;
+  return (
+    <>
+      <div class="row">
+        <div class="grow">
+          <h1 ref={heading} tabIndex={-1}>
+            {title}
+          </h1>
+          {lead && <p class="muted">{lead}</p>}
+        </div>
+        {actions}
+      </div>
+      {children}
+    </>
+  );
 }
 
 export function Card({ title, actions, children }: Children & { title?: string; actions?: ComponentChildren }) {
-  return <section class="card stack">{title && <div class="row"><h2 class="grow">{title}</h2>{actions}</div>}{children}</section>;
+  return (
+    <section class="card stack">
+      {title && (
+        <div class="row">
+          <h2 class="grow">{title}</h2>
+          {actions}
+        </div>
+      )}
+      {children}
+    </section>
+  );
 }
 
-export const Badge = ({ tone, children }: Children & { tone?: Tone }) => <span class={`badge ${tone ?? ''}`}>{children}</span>;
+export const Badge = ({ tone, children }: Children & { tone?: Tone }) => (
+  <span class={`badge ${tone ?? ''}`}>{children}</span>
+);
 export const Empty = ({ children }: Children) => <p class="empty">{children}</p>;
 
 export function Note({ tone = 'info', children }: Children & { tone?: Tone }) {
-  return <div class={`note row ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>{children}</div>;
+  return (
+    <div class={`note row ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
+      {children}
+    </div>
+  );
 }
 
 export function ErrorNote({ error, children }: Children & { error: unknown }) {
   if (!error) return null;
-  const details = problemOf(error, 'ValidationFailed')?.errors.slice(0, 20).map(({ question, message }) => question ? `${question}: ${message}` : message);
+  const details = problemOf(error, 'ValidationFailed')
+    ?.errors.slice(0, 20)
+    .map(({ question, message }) => (question ? `${question}: ${message}` : message));
   const pointer = problemOf(error, 'Malformed')?.pointer;
   return (
     <Note tone="bad">
       <div class="grow">
-        {details ? 'This could not be accepted:' : error instanceof Error ? error.message : String(error)} {pointer && <code>{pointer}</code>}
-        {details && <ul>{details.map(detail => <li>{detail}</li>)}</ul>}
+        {details ? 'This could not be accepted:' : error instanceof Error ? error.message : String(error)}{' '}
+        {pointer && <code>{pointer}</code>}
+        {details && (
+          <ul>
+            {details.map((detail) => (
+              <li>{detail}</li>
+            ))}
+          </ul>
+        )}
       </div>
-      {problemOf(error, 'Unauthenticated') ? <button type="button" onClick={signIn}>Sign in again</button> : children}
+      {problemOf(error, 'Unauthenticated') ? (
+        <button type="button" onClick={signIn}>
+          Sign in again
+        </button>
+      ) : (
+        children
+      )}
     </Note>
   );
 }
 
 export function Loaded<T>({ from, children }: { from: Loading<T>; children: (value: T) => ComponentChildren }) {
-  if (from.error) return <ErrorNote error={from.error}><button type="button" onClick={from.reload}>Try again</button></ErrorNote>;
-  return from.value === undefined ? <p class="loading" role="status">Loading…</p> : <>{children(from.value)}</>;
+  if (from.error)
+    return (
+      <ErrorNote error={from.error}>
+        <button type="button" onClick={from.reload}>
+          Try again
+        </button>
+      </ErrorNote>
+    );
+  return from.value === undefined ? (
+    <p class="loading" role="status">
+      Loading…
+    </p>
+  ) : (
+    <>{children(from.value)}</>
+  );
 }
 
 type ListProps<T> = {
@@ -65,24 +121,45 @@ type ListProps<T> = {
 
 export function PagedList<T>({ load, empty, version, children }: ListProps<T>) {
   const [cursors, setCursors] = useState<string[]>([]);
-  const page = useLoad(async signal => {
-    // A filtered page can be empty without being the last.
-    let found = await load({ cursor: cursors.at(-1), limit: 25 });
-    while (found.items.length === 0 && found.next && !signal.aborted) found = await load({ cursor: found.next, limit: 25 });
-    return found;
-  }, [cursors, version]);
+  const page = useLoad(
+    async (signal) => {
+      // A filtered page can be empty without being the last.
+      let found = await load({ cursor: cursors.at(-1), limit: 25 });
+      while (found.items.length === 0 && found.next && !signal.aborted)
+        found = await load({ cursor: found.next, limit: 25 });
+      return found;
+    },
+    [cursors, version],
+  );
   return (
-    <Loaded from={page}>{({ items, next }) => <>
-      {items.length === 0 ? empty && <Empty>{cursors.length > 0 ? 'This is the end of the list.' : empty}</Empty>
-        : <ul class="list">{items.map(item => <li key={JSON.stringify(item)} class="row">{children(item, page.reload)}</li>)}</ul>}
-      {(next || cursors.length > 0) && (
-        <div class="row">
-          <button disabled={cursors.length === 0} onClick={() => setCursors(cursors.slice(0, -1))}>Previous</button>
-          <span class="muted">Page {cursors.length + 1}</span>
-          <button disabled={!next || next === cursors.at(-1)} onClick={() => setCursors([...cursors, next!])}>Next</button>
-        </div>
+    <Loaded from={page}>
+      {({ items, next }) => (
+        <>
+          {items.length === 0 ? (
+            empty && <Empty>{cursors.length > 0 ? 'This is the end of the list.' : empty}</Empty>
+          ) : (
+            <ul class="list">
+              {items.map((item) => (
+                <li key={JSON.stringify(item)} class="row">
+                  {children(item, page.reload)}
+                </li>
+              ))}
+            </ul>
+          )}
+          {(next || cursors.length > 0) && (
+            <div class="row">
+              <button disabled={cursors.length === 0} onClick={() => setCursors(cursors.slice(0, -1))}>
+                Previous
+              </button>
+              <span class="muted">Page {cursors.length + 1}</span>
+              <button disabled={!next || next === cursors.at(-1)} onClick={() => setCursors([...cursors, next!])}>
+                Next
+              </button>
+            </div>
+          )}
+        </>
       )}
-    </>}</Loaded>
+    </Loaded>
   );
 }
 
@@ -90,13 +167,36 @@ export function Table({ columns, rows }: { columns: string[]; rows: ComponentChi
   return (
     <div class="scroll" tabIndex={0}>
       <table>
-        <thead><tr>{columns.map(column => <th scope="col">{column}</th>)}</tr></thead>
-        <tbody>{rows.map(cells => <tr>{cells.map(cell => <td>{cell}</td>)}</tr>)}</tbody>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th scope="col">{column}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((cells) => (
+            <tr>
+              {cells.map((cell) => (
+                <td>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
       </table>
     </div>
   );
 }
 
 export function Totals({ values }: { values: Record<string, number> }) {
-  return <dl class="totals">{Object.entries(values).map(([label, n]) => <div><dt>{label}</dt><dd>{n.toLocaleString('en')}</dd></div>)}</dl>;
+  return (
+    <dl class="totals">
+      {Object.entries(values).map(([label, n]) => (
+        <div>
+          <dt>{label}</dt>
+          <dd>{n.toLocaleString('en')}</dd>
+        </div>
+      ))}
+    </dl>
+  );
 }
