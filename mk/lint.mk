@@ -1,12 +1,12 @@
 # Linters, at zero findings. They check every source file that tools/lint/exempt does not list.
 
-CHECK_STAGES      += lint-cppcheck lint-eslint lint-tidy
+CHECK_STAGES      += lint-cppcheck lint-eslint lint-prettier lint-tidy
 CHECK_FULL_STAGES += lint-clang-analyzer lint-analyzer
 
-.PHONY: lint lint-tidy lint-cppcheck lint-eslint analyze lint-clang-analyzer lint-analyzer
+.PHONY: lint lint-tidy lint-cppcheck lint-eslint lint-prettier format-web analyze lint-clang-analyzer lint-analyzer
 
-## make lint            clang-tidy, cppcheck and eslint
-lint: lint-tidy lint-cppcheck lint-eslint
+## make lint            clang-tidy, cppcheck, eslint and Prettier
+lint: lint-tidy lint-cppcheck lint-eslint lint-prettier
 
 ## make analyze         the path-sensitive analyzers of clang and gcc (slow)
 analyze: lint-clang-analyzer lint-analyzer
@@ -65,6 +65,17 @@ tools/lint/node_modules/.package-lock.json: tools/lint/package.json tools/lint/p
 lint-eslint: tools/lint/node_modules/.package-lock.json
 	@echo '  ESLINT'
 	@tools/lint/node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
+
+PRETTIER = tools/lint/node_modules/.bin/prettier --log-level warn
+
+lint-prettier: tools/lint/node_modules/.package-lock.json
+	@echo '  PRETTIER'
+	@$(PRETTIER) --check web || { echo 'run: make format-web' >&2; exit 1; }
+
+## make format-web      format web/ in place; part of make format
+format: format-web
+format-web: tools/lint/node_modules/.package-lock.json
+	@$(PRETTIER) --write web
 
 -include $(LINT_SRCS:%.c=$(LINT)/tidy/%.d) $(PRODUCT_SRCS:%.c=$(LINT)/clang-analyzer/%.d) \
          $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d)
