@@ -107,9 +107,9 @@ tags:
   - name: Service
     description: Health probes and problem pages. No token is needed.
   - name: Adoption
-    description: Moving a review in progress from another tool. See docs/adoption.md.
+    description: Moving a review in progress from another tool. See docs/guide/adoption.md.
   - name: Bulk updates
-    description: Changing many studies from a spreadsheet, all or nothing. See docs/bulk-updates.md.
+    description: Changing many studies from a spreadsheet, all or nothing. See docs/guide/bulk-updates.md.
   - name: Claims
     description: Getting the next study, holding it while you work, and releasing studies in batches.
   - name: Progress and notices
@@ -117,9 +117,9 @@ tags:
   - name: Reconciliation
     description: Tasks, the blinded comparison, gold and queries.
   - name: Locks
-    description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/locks.md for the guarantees.
+    description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/api/locks.md for the guarantees.
   - name: Duplicates
-    description: Finding, merging and removing studies. See docs/duplicates.md.
+    description: Finding, merging and removing studies. See docs/guide/duplicates.md.
   - name: People
     description: The caller's identity, erasure and invitations.
   - name: Reports
@@ -21431,7 +21431,7 @@ paths:
       description: |-
         Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
         followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
-        column; other columns have a `/` in their names. See `docs/exports.md`.
+        column; other columns have a `/` in their names. See `docs/guide/exports.md`.
 
         If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
         same bytes.
@@ -21457,7 +21457,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -21574,7 +21574,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -21713,7 +21713,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -21839,7 +21839,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -21981,7 +21981,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -22097,7 +22097,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -22212,7 +22212,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -22310,7 +22310,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -22412,7 +22412,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -22527,7 +22527,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -22643,7 +22643,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -22753,7 +22753,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -22869,7 +22869,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -22979,7 +22979,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -23074,7 +23074,7 @@ paths:
       summary: Export the whole review as a zip
       description: |-
         Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
-        With `names`, `people.csv` has the names. See `docs/as-of.md`.
+        With `names`, `people.csv` has the names. See `docs/guide/as-of.md`.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -23090,7 +23090,7 @@ paths:
           in: query
           description: |-
             Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
         - name: names
@@ -28240,7 +28240,7 @@ components:
           description: The stage it was loaded into.
     ExternalStepKind:
       type: string
-      description: What an external step counts. See `docs/prisma.md`.
+      description: What an external step counts. See `docs/guide/prisma.md`.
       enum:
         - duplicates
         - automation
@@ -37405,7 +37405,8 @@ components:
       schema:
         type: string
     ReadConsistency:
-      description: "How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See `docs/as-of.md`."
+      description: "How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See
+        `docs/guide/as-of.md`."
       schema:
         type: string
     RequestId:

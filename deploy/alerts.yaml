@@ -1,4 +1,4 @@
-# Alerting rules for Prometheus: name this file under rule_files. docs/operating.md, "Alerts", says what to do about each.
+# Alerting rules for Prometheus: name this file under rule_files. docs/operating/operating.md, "Alerts", says what to do about each.
 # An instance is a daemon; its job should be scraped every 15 to 60 seconds.
 groups:
   - name: evidenced

@@ -35,7 +35,7 @@ $(DEPLOY)/compiled: $(DEPLOY)/tsconfig.json $(DEPLOY_MODULES)/.package-lock.json
 	@$(DEPLOY_MODULES)/.bin/tsc --noCheck -p $(DEPLOY)/tsconfig.json
 	@touch $@
 
-## make check-deploy    do the units, images, manifests, the chart, alerts and docs/operating.md fit the daemon and what reads them?
+## make check-deploy    do the units, images, manifests, the chart, alerts and docs/operating/operating.md fit the daemon and what reads them?
 check-deploy: $(DEPLOY)/compiled $(DEPLOY_TOOLS)/made $(PROGRAMS) manual
 	@$(MAKE) --no-print-directory install PREFIX=$(abspath $(DEPLOY))/installed >$(DEPLOY)/install.log
 	@NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(DEPLOY)/deploy

@@ -7,10 +7,10 @@ CHECK_FAST_STAGES += dictionary-check
 ## make docs            write the documents that are made from the sources
 docs: dictionary options
 
-## make dictionary      write docs/data-dictionary.md from the record declarations
+## make dictionary      write docs/dev/data-dictionary.md from the record declarations
 dictionary:
-	@tools/dictionary $(DICTIONARY_SOURCES) > docs/data-dictionary.md
+	@tools/dictionary $(DICTIONARY_SOURCES) > docs/dev/data-dictionary.md
 
 dictionary-check:
-	@tools/dictionary $(DICTIONARY_SOURCES) | cmp -s - docs/data-dictionary.md || \
-	    { echo 'docs/data-dictionary.md is out of date: run make dictionary'; exit 1; }
+	@tools/dictionary $(DICTIONARY_SOURCES) | cmp -s - docs/dev/data-dictionary.md || \
+	    { echo 'docs/dev/data-dictionary.md is out of date: run make dictionary'; exit 1; }

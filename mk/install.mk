@@ -13,7 +13,7 @@ install: programs manual console-if-possible
 	install -d $(DESTDIR)$(PREFIX)/bin $(DOCDIR) $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
 	install -m 755 $(PROGRAMS) bin/evidenced-local $(DESTDIR)$(PREFIX)/bin
 	install -m 644 LICENSE systemd/evidenced.conf README.md CHANGELOG.md SECURITY.md $(DOCDIR)
-	install -D -m 644 -t $(DOCDIR)/docs $(wildcard docs/*.*)
+	for file in $(wildcard docs/*/*.*); do install -D -m 644 $$file $(DOCDIR)/$$file || exit; done
 	install -D -m 644 -t $(DOCDIR)/deploy deploy/nginx.conf deploy/alerts.yaml
 	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml
 	install -D -m 644 -t $(SHAREDIR)/examples $(filter-out %.md,$(wildcard examples/*.*))

@@ -1,4 +1,4 @@
-# What is read beside the programs, made from their own tables: manual pages, completion, docs/options.md.
+# What is read beside the programs, made from their own tables: manual pages, completion, docs/operating/options.md.
 MANUAL  := $(O)/tools/manual
 MANUALS  = $(O)/man/evidenced.1 $(O)/man/evidencectl.1 $(O)/man/evidencectl.bash
 
@@ -17,11 +17,11 @@ $(MANUALS): $(O)/man/%: $(MANUAL)
 	@mkdir -p $(@D)
 	@$(MANUAL) $* >$@
 
-## make options         write docs/options.md from the tables of options and metrics
+## make options         write docs/operating/options.md from the tables of options and metrics
 options: $(MANUAL)
-	@$(MANUAL) options.md >docs/options.md
+	@$(MANUAL) options.md >docs/operating/options.md
 
 options-check: $(MANUAL)
-	@$(MANUAL) options.md | cmp -s - docs/options.md || { echo 'docs/options.md is out of date: run make options'; exit 1; }
+	@$(MANUAL) options.md | cmp -s - docs/operating/options.md || { echo 'docs/operating/options.md is out of date: run make options'; exit 1; }
 
 -include $(MANUAL).d

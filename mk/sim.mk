@@ -1,4 +1,4 @@
-# The simulator: tests/sim, one program. A seed runs the same way every time. docs/testing.md says what it proves.
+# The simulator: tests/sim, one program. A seed runs the same way every time. docs/dev/testing.md says what it proves.
 
 SIM_SRCS := $(sort $(wildcard tests/sim/*.c))
 SIM_OBJS := $(SIM_SRCS:%.c=$(O)/%.o)

@@ -1,4 +1,4 @@
-// Backups, as docs/backups.md and deploy/kubernetes tell it.
+// Backups, as docs/operating/backups.md and deploy/kubernetes tell it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -31,8 +31,8 @@ after(async () => {
   rmSync(fresh, { recursive: true, force: true });
 });
 
-test('the drill of docs/backups.md restores a backup beside the daemon and finds it whole', () => {
-  const drill = /\n## A drill\n[^]*?\n\n((?: {4}.*\n|\n)+)/.exec(text('docs/backups.md'))![1]!.replace(/^ {4}/gm, '');
+test('the drill of docs/operating/backups.md restores a backup beside the daemon and finds it whole', () => {
+  const drill = /\n## A drill\n[^]*?\n\n((?: {4}.*\n|\n)+)/.exec(text('docs/operating/backups.md'))![1]!.replace(/^ {4}/gm, '');
   const { status, stdout, stderr } = run('sh', ['-ec', `cd "$0"\ntrap 'kill $! 2>/dev/null || :' EXIT\n${drill}`, fresh], { ...path, BACKUP: kept });
   assert.equal(status, 0, stdout + stderr);
   assert.match(stdout, /^findings +0$/m);

@@ -35,8 +35,8 @@ test('alerts name only what /metrics prints', () => {
   for (const { alert, expr } of rules) assert.deepEqual(wrong(expr, known), [], alert);
 });
 
-test('docs/operating.md says what to do about each alert', () => {
-  const told = [...text('docs/operating.md').matchAll(/`(Evidenced[A-Z]\w+)`/g)].map(([, name]) => name);
+test('docs/operating/operating.md says what to do about each alert', () => {
+  const told = [...text('docs/operating/operating.md').matchAll(/`(Evidenced[A-Z]\w+)`/g)].map(([, name]) => name);
   assert.deepEqual([...new Set(told)].sort(), rules.map(rule => rule.alert).sort());
 });
 

@@ -1,4 +1,4 @@
-// The refusals docs/drafts.md lists: each is provoked, and is the text kept as the page says?
+// The refusals docs/api/drafts.md lists: each is provoked, and is the text kept as the page says?
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -12,7 +12,7 @@ import { Review } from '../../examples/demo/review.mjs';
 const { EVIDENCED_BIN: binaries } = process.env;
 
 /* The rows of the page's tables of refusals, without their last column. */
-const ROWS = readFileSync(new URL('../../docs/drafts.md', import.meta.url), 'utf8').split('\n')
+const ROWS = readFileSync(new URL('../../docs/api/drafts.md', import.meta.url), 'utf8').split('\n')
   .filter((line) => line.startsWith('| ') && line.includes('`'))
   .map((line) => line.split(' | ').map((cell) => cell.replace(/^\| | \|$/g, '')));
 const ofAutosaves = ROWS.filter((cells) => cells.length === 4 && /^`[A-Z]/.test(cells[0]));

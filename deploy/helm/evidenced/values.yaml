@@ -44,7 +44,7 @@ mongodb:
 # Daemons, with mongodb.uri. The embedded store always has one.
 replicas: 3
 
-# Study locks across the replicas; see docs/locks.md. The secret holds ca.crt, and POD.crt and POD.key for each pod.
+# Study locks across the replicas; see docs/api/locks.md. The secret holds ca.crt, and POD.crt and POD.key for each pod.
 locks:
   enabled: false
   secret: evidenced-locks
@@ -58,7 +58,7 @@ networkPolicy:
   enabled: true
   monitoringNamespace: monitoring
 
-# docs/operating.md, "Sizing", explains these values.
+# docs/operating/operating.md, "Sizing", explains these values.
 resources:
   requests:
     cpu: 250m

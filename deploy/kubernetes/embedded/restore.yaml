@@ -1,4 +1,4 @@
-# Puts a backup in the place of the store. It is no part of the kustomization; docs/backups.md, "Restoring", has the steps:
+# Puts a backup in the place of the store. It is no part of the kustomization; docs/operating/backups.md, "Restoring", has the steps:
 #   kubectl scale statefulset/evidenced --replicas=0
 #   sed s/backup-2026-03-01/backup-…/ deploy/kubernetes/embedded/restore.yaml | kubectl replace --force -f -
 #   kubectl wait --for=condition=complete --timeout=1h job/evidenced-restore && kubectl scale statefulset/evidenced --replicas=1

@@ -1,5 +1,5 @@
 /*
- * Record locks: keys, fencing tokens, and the requests that callers submit. docs/locks.md states the guarantees.
+ * Record locks: keys, fencing tokens, and the requests that callers submit. docs/api/locks.md states the guarantees.
  */
 #ifndef EVIDENCED_LOCKS_LOCK_H
 #define EVIDENCED_LOCKS_LOCK_H

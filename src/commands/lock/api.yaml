@@ -1,5 +1,5 @@
 tags:
-  Locks: Exclusive, leased locks on a study, for jobs that span several requests. See docs/locks.md for the guarantees.
+  Locks: Exclusive, leased locks on a study, for jobs that span several requests. See docs/api/locks.md for the guarantees.
 
 operations:
   AcquireLock:

@@ -1,7 +1,7 @@
 queries:
   asOf: |
     Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-    includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/as-of.md`.
+    includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
 
@@ -21,7 +21,7 @@ operations:
     summary: Export the whole review as a zip
     description: |
       Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
-      With `names`, `people.csv` has the names. See `docs/as-of.md`.
+      With `names`, `people.csv` has the names. See `docs/guide/as-of.md`.
     response: "(binary)"
   ExportStudies:
     tag: Exports
@@ -59,7 +59,7 @@ operations:
     description: |
       Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
       followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
-      column; other columns have a `/` in their names. See `docs/exports.md`.
+      column; other columns have a `/` in their names. See `docs/guide/exports.md`.
 
       If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
       same bytes.

@@ -10,7 +10,7 @@ import { Review } from '../support/review.js';
 
 /** Runs the manual's mongosh script. The server package has no mongosh, so its commands are collected and then sent. */
 async function shardAsDocumented(uri: string): Promise<void> {
-  const script = /```js\n([^`]*shardCollection[^`]*)```/.exec(readFileSync('docs/mongodb.md', 'utf8'))![1]!;
+  const script = /```js\n([^`]*shardCollection[^`]*)```/.exec(readFileSync('docs/operating/mongodb.md', 'utf8'))![1]!;
   const { cursor } = await runCommand<{ cursor: { firstBatch: { name: string }[] } }>(uri, { listCollections: 1, nameOnly: true }, 'evidenced');
   const commands: [object, string][] = [];
   const getSiblingDB = (database: string) => ({
