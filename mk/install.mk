@@ -5,16 +5,17 @@ SHAREDIR      = $(DESTDIR)$(PREFIX)/share/evidenced
 UNITDIR       = $(DESTDIR)$(PREFIX)/lib/systemd/system
 SYSUSERSDIR   = $(DESTDIR)$(PREFIX)/lib/sysusers.d
 UNITS         = evidenced.service evidenced.socket
+# Installed under their paths in the checkout, so that the links between them work.
+DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deploy/nginx.conf deploy/alerts.yaml \
+                api/openapi.yaml api/openapi-3.0.json api/client/README.md \
+                $(wildcard docs/*/*.* api/problems/*.md examples/*.*)
 
-.PHONY: install uninstall
+.PHONY: install install-docs uninstall
 
 ## make install         install below $(DESTDIR)$(PREFIX)
-install: programs manual console-if-possible
-	install -d $(DESTDIR)$(PREFIX)/bin $(DOCDIR) $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
+install: programs manual console-if-possible install-docs
+	install -d $(DESTDIR)$(PREFIX)/bin $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
 	install -m 755 $(PROGRAMS) bin/evidenced-local $(DESTDIR)$(PREFIX)/bin
-	install -m 644 LICENSE systemd/evidenced.conf README.md CHANGELOG.md SECURITY.md $(DOCDIR)
-	for file in $(wildcard docs/*/*.*); do install -D -m 644 $$file $(DOCDIR)/$$file || exit; done
-	install -D -m 644 -t $(DOCDIR)/deploy deploy/nginx.conf deploy/alerts.yaml
 	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml
 	install -D -m 644 -t $(SHAREDIR)/examples $(filter-out %.md,$(wildcard examples/*.*))
 	test ! -e $(CONSOLE)/index.html || install -D -m 644 -t $(SHAREDIR)/console $(CONSOLE)/*
@@ -23,6 +24,10 @@ install: programs manual console-if-possible
 	install -m 644 $(UNITS:%=systemd/%) $(UNITDIR)
 	sed -i 's|/usr/local/bin|$(PREFIX)/bin|' $(UNITDIR)/evidenced.service
 	install -m 644 systemd/evidenced.sysusers $(SYSUSERSDIR)/evidenced.conf
+
+install-docs:
+	install -D -m 644 -t $(DOCDIR) systemd/evidenced.conf
+	@for file in $(DOCUMENTS); do install -D -m 644 $$file $(DOCDIR)/$$file || exit; done
 
 ## make uninstall       remove what install put there
 uninstall:
