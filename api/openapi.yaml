@@ -2136,6 +2136,1443 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/forms/{form}/previews:
+    post:
+      operationId: previewForm
+      tags:
+        - Forms
+      summary: Preview a form's publication
+      description: |-
+        Counts the sessions and drafts that a publication would affect. The operation's `result` has `impact` and
+        `sharedQuestions`, and the `baseVersion` and `previewDigest` to publish with. Reviewers are not interrupted.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: publicationPreview
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewForm
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/previews:
+    post:
+      operationId: previewProfile
+      tags:
+        - Forms
+      summary: Preview a profile's publication
+      description: |-
+        As for a form. `result.impact.completed` counts the votes.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: publicationPreview
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewProfile
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/policy:
+    post:
+      operationId: reviseFormPolicy
+      tags:
+        - Forms
+      summary: Revise a form publication's policy
+      description: |-
+        Replaces the policy of one published version and re-evaluates the studies, also while that publication is still
+        running.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RevisePolicyRequest"
+            example:
+              publishedVersion: 2
+              baseGeneration: 1
+              policy:
+                completed: keepCounted
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReviseFormPolicy
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/profiles/{profile}/policy:
+    post:
+      operationId: reviseProfilePolicy
+      tags:
+        - Forms
+      summary: Revise a profile publication's policy
+      description: |-
+        As for a form. Votes that do not count are kept, and count again under a more lenient policy.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RevisePolicyRequest"
+            example:
+              publishedVersion: 2
+              baseGeneration: 1
+              policy:
+                completed: keepCounted
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReviseProfilePolicy
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/name:
+    post:
+      operationId: renameProject
+      tags:
+        - Projects
+      summary: Rename a project
+      description: |-
+        Also in its members' project lists.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Stroke review
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameProject
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/name:
+    post:
+      operationId: renameForm
+      tags:
+        - Forms
+      summary: Rename a form
+      description: |-
+        Its published versions do not change.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Outcomes
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameForm
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/name:
+    post:
+      operationId: renameStage
+      tags:
+        - Stages
+      summary: Rename a stage
+      description: |-
+        Its settings do not change.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Full text
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameStage
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/fences:
+    get:
+      operationId: listFences
+      tags:
+        - Stages
+      summary: List the fences
+      description: |-
+        The project, forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FenceList"
+              example:
+                items:
+                  - scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    kind: stageCompletion
+                    operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    expiresAt: 2026-03-01T09:40:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListFences
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/fences/release:
+    post:
+      operationId: releaseFence
+      tags:
+        - Stages
+      summary: Release a fence
+      description: |-
+        For a fence whose operation is stuck. A stage completion is cancelled; a publication or settings change stays in
+        force. The release is recorded in the audit trail.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReleaseFenceRequest"
+            example:
+              scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+              reason: The operation is stuck.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: Some answers need attention.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseFence
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/definition-events:
+    get:
+      operationId: listDefinitionEvents
+      tags:
+        - Stages
+      summary: Read the audit trail of definitions
+      description: |-
+        Publications after the first, policy revisions, settings changes, stage completions and reopenings, and released or
+        expired fences. Newest first.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DefinitionEventPage"
+              example:
+                items:
+                  - kind: completed
+                    scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    at: 2026-03-01T09:40:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListDefinitionEvents
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/operations/{operation}/impact:
+    get:
+      operationId: listImpact
+      tags:
+        - Forms
+      summary: List a publication's impact
+      description: |-
+        The work counted in the publication's `result.impact`, by study. It is complete once the operation has succeeded,
+        and never changes afterwards. It is empty for other operations, including previews.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImpactPage"
+              example:
+                items:
+                  - studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                    work:
+                      - kind: completed
+                        reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                        onVersion: 1
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListImpact
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/stages:
     post:
       operationId: createStage
@@ -18480,1443 +19917,6 @@ paths:
         - Refused
         - SizeLimitExceeded
         - FormVersionNotRenderable
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/forms/{form}/previews:
-    post:
-      operationId: previewForm
-      tags:
-        - Forms
-      summary: Preview a form's publication
-      description: |-
-        Counts the sessions and drafts that a publication would affect. The operation's `result` has `impact` and
-        `sharedQuestions`, and the `baseVersion` and `previewDigest` to publish with. Reviewers are not interrupted.
-
-        Needs the role `admin`.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/Prefer"
-      responses:
-        "200":
-          description: "The finished operation, if the client sent `Prefer: wait`."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: import
-                status: running
-                phase: applying
-                progress:
-                  done: 1000
-                  total: 1200
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: true
-                source: Embase, 2026-03-01
-                counts:
-                  rows: 1200
-                  added: 990
-                  matched: 8
-                  refused: 2
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "202":
-          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-            Retry-After:
-              $ref: "#/components/headers/AskAgain"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: publicationPreview
-                status: running
-                phase: draining
-                progress:
-                  done: 0
-                  total: 0
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: false
-                source: null
-                counts:
-                  rows: 0
-                  added: 0
-                  matched: 0
-                  refused: 0
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: PreviewForm
-      x-capability: administer
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - PublicationInProgress
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - StageCompleted
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/profiles/{profile}/previews:
-    post:
-      operationId: previewProfile
-      tags:
-        - Forms
-      summary: Preview a profile's publication
-      description: |-
-        As for a form. `result.impact.completed` counts the votes.
-
-        Needs the role `admin`.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Profile"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/Prefer"
-      responses:
-        "200":
-          description: "The finished operation, if the client sent `Prefer: wait`."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: import
-                status: running
-                phase: applying
-                progress:
-                  done: 1000
-                  total: 1200
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: true
-                source: Embase, 2026-03-01
-                counts:
-                  rows: 1200
-                  added: 990
-                  matched: 8
-                  refused: 2
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "202":
-          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-            Retry-After:
-              $ref: "#/components/headers/AskAgain"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: publicationPreview
-                status: running
-                phase: draining
-                progress:
-                  done: 0
-                  total: 0
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: false
-                source: null
-                counts:
-                  rows: 0
-                  added: 0
-                  matched: 0
-                  refused: 0
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: PreviewProfile
-      x-capability: administer
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - PublicationInProgress
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - StageCompleted
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/forms/{form}/policy:
-    post:
-      operationId: reviseFormPolicy
-      tags:
-        - Forms
-      summary: Revise a form publication's policy
-      description: |-
-        Replaces the policy of one published version and re-evaluates the studies, also while that publication is still
-        running.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/Prefer"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RevisePolicyRequest"
-            example:
-              publishedVersion: 2
-              baseGeneration: 1
-              policy:
-                completed: keepCounted
-      responses:
-        "200":
-          description: "The finished operation, if the client sent `Prefer: wait`."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: import
-                status: running
-                phase: applying
-                progress:
-                  done: 1000
-                  total: 1200
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: true
-                source: Embase, 2026-03-01
-                counts:
-                  rows: 1200
-                  added: 990
-                  matched: 8
-                  refused: 2
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "202":
-          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-            Retry-After:
-              $ref: "#/components/headers/AskAgain"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: reevaluation
-                status: running
-                phase: draining
-                progress:
-                  done: 0
-                  total: 0
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: false
-                source: null
-                counts:
-                  rows: 0
-                  added: 0
-                  matched: 0
-                  refused: 0
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ReviseFormPolicy
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - StaleBase
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - StageCompleted
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/profiles/{profile}/policy:
-    post:
-      operationId: reviseProfilePolicy
-      tags:
-        - Forms
-      summary: Revise a profile publication's policy
-      description: |-
-        As for a form. Votes that do not count are kept, and count again under a more lenient policy.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Profile"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/Prefer"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RevisePolicyRequest"
-            example:
-              publishedVersion: 2
-              baseGeneration: 1
-              policy:
-                completed: keepCounted
-      responses:
-        "200":
-          description: "The finished operation, if the client sent `Prefer: wait`."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: import
-                status: running
-                phase: applying
-                progress:
-                  done: 1000
-                  total: 1200
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: true
-                source: Embase, 2026-03-01
-                counts:
-                  rows: 1200
-                  added: 990
-                  matched: 8
-                  refused: 2
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "202":
-          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-            Retry-After:
-              $ref: "#/components/headers/AskAgain"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: reevaluation
-                status: running
-                phase: draining
-                progress:
-                  done: 0
-                  total: 0
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: false
-                source: null
-                counts:
-                  rows: 0
-                  added: 0
-                  matched: 0
-                  refused: 0
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ReviseProfilePolicy
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - StaleBase
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - StageCompleted
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/name:
-    post:
-      operationId: renameProject
-      tags:
-        - Projects
-      summary: Rename a project
-      description: |-
-        Also in its members' project lists.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RenameRequest"
-            example:
-              name: Stroke review
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecordReceipt"
-              example:
-                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
-                stamp: "117203451199488002"
-                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                version: 4
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: RenameProject
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/forms/{form}/name:
-    post:
-      operationId: renameForm
-      tags:
-        - Forms
-      summary: Rename a form
-      description: |-
-        Its published versions do not change.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RenameRequest"
-            example:
-              name: Outcomes
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecordReceipt"
-              example:
-                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
-                stamp: "117203451199488002"
-                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                version: 4
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: RenameForm
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/stages/{stage}/name:
-    post:
-      operationId: renameStage
-      tags:
-        - Stages
-      summary: Rename a stage
-      description: |-
-        Its settings do not change.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Stage"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RenameRequest"
-            example:
-              name: Full text
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecordReceipt"
-              example:
-                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
-                stamp: "117203451199488002"
-                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                version: 4
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: RenameStage
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/fences:
-    get:
-      operationId: listFences
-      tags:
-        - Stages
-      summary: List the fences
-      description: |-
-        The project, forms, profiles and stages that refuse commands with `Fenced` now; at most 100 of each.
-
-        Needs the role `admin`.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: The resource.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-            Read-Consistency:
-              $ref: "#/components/headers/ReadConsistency"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/FenceList"
-              example:
-                items:
-                  - scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-                    kind: stageCompletion
-                    operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                    expiresAt: 2026-03-01T09:40:00.000Z
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ListFences
-      x-capability: administer
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/fences/release:
-    post:
-      operationId: releaseFence
-      tags:
-        - Stages
-      summary: Release a fence
-      description: |-
-        For a fence whose operation is stuck. A stage completion is cancelled; a publication or settings change stays in
-        force. The release is recorded in the audit trail.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ReleaseFenceRequest"
-            example:
-              scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-              reason: The operation is stuck.
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecordReceipt"
-              example:
-                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
-                stamp: "117203451199488002"
-                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                version: 4
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ReleaseFence
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/definition-events:
-    get:
-      operationId: listDefinitionEvents
-      tags:
-        - Stages
-      summary: Read the audit trail of definitions
-      description: |-
-        Publications after the first, policy revisions, settings changes, stage completions and reopenings, and released or
-        expired fences. Newest first.
-
-        Needs the role `admin`.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Limit"
-        - $ref: "#/components/parameters/Cursor"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: The resource.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-            Read-Consistency:
-              $ref: "#/components/headers/ReadConsistency"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DefinitionEventPage"
-              example:
-                items:
-                  - kind: completed
-                    scopeId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                    at: 2026-03-01T09:40:00.000Z
-                next: null
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ListDefinitionEvents
-      x-capability: administer
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
-  /v1/projects/{project}/operations/{operation}/impact:
-    get:
-      operationId: listImpact
-      tags:
-        - Forms
-      summary: List a publication's impact
-      description: |-
-        The work counted in the publication's `result.impact`, by study. It is complete once the operation has succeeded,
-        and never changes afterwards. It is empty for other operations, including previews.
-
-        Needs the role `admin`.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Operation"
-        - $ref: "#/components/parameters/Limit"
-        - $ref: "#/components/parameters/Cursor"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: The resource.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-            Read-Consistency:
-              $ref: "#/components/headers/ReadConsistency"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ImpactPage"
-              example:
-                items:
-                  - studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
-                    work:
-                      - kind: completed
-                        reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                        onVersion: 1
-                next: null
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ListImpact
-      x-capability: administer
-      x-outcomes:
-        - RetryableConflict
-        - Refused
         - Malformed
         - NotFound
         - StoreUnavailable

@@ -31,6 +31,6 @@ $(NODE_MODULES)/.package-lock.json: tests/http/package.json tests/http/package-l
 api: $(DESCRIBE) $(NODE_MODULES)/.package-lock.json
 	@rm -rf $(API_MADE) && mkdir -p $(API_MADE)
 	@$(DESCRIBE) >$(API_MADE)/tables.json
-	@$(NODE) api/generate.mjs $(API_MADE)/tables.json $(API_MADE) $(sort $(wildcard src/*/*/api.yaml))
+	@$(NODE) api/generate.mjs $(API_MADE)/tables.json $(API_MADE) $(sort $(wildcard src/*/api.yaml src/*/*/api.yaml))
 	@$(REDOCLY) lint --config api/redocly.yaml $(API_MADE)/openapi.yaml $(API_MADE)/openapi-3.0.json
 	@api/update $(API_MADE) $(API_FILES)

@@ -7,7 +7,6 @@
 #include "evidenced/commands/bodies.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/error_codes.h"
-#include "evidenced/read/views.h"
 
 #include <jansson.h>
 

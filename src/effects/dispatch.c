@@ -1,8 +1,8 @@
 #include "evidenced/effects/dispatch.h"
 
 #include "evidenced/effects/notice.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 

@@ -3,7 +3,7 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
 #include "evidenced/domain/notice.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/runtime.h"
 
 #include <curl/curl.h>

@@ -7,8 +7,6 @@
 #include "operation/private.h"
 
 enum { MOST_PAUSES = 5 }; /* then a periodic job leaves that project to its next round */
-enum { MOST_SKIPPED = 100 };
-
 struct project_list {
     const struct evd_known_project *const *found;
     size_t count;
@@ -72,14 +70,6 @@ static bool is_skipped(const struct evd_scheduled_job *scheduled, evd_uuid proje
     unsigned rounds = scheduled->job->idle_rounds;
     return rounds > 0 && scheduled->round % rounds != 0 &&
            evd_runtime_last_commit_ms(scheduled->hand.driver->options.runtime, project) < scheduled->active_since_ms;
-}
-
-bool evd_job_run_skip(struct evd_job_run *run, enum evd_outcome_code failure) {
-    bool is_of_item = failure == EVD_STORE_IS_CORRUPT || failure == EVD_REFUSED || failure == EVD_OUT_OF_MEMORY ||
-                      failure == EVD_SIZE_LIMIT_EXCEEDED;
-    if (!run->is_queue || !is_of_item || run->skipped == MOST_SKIPPED) return false;
-    run->skipped++;
-    return true;
 }
 
 void evd_job_settle(struct evd_scheduled_job *scheduled) {

@@ -6,7 +6,7 @@
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/external.h"
 #include "evidenced/domain/screening.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 

@@ -4,9 +4,9 @@
 #include "../support/review.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/commands/study_update.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
+#include "evidenced/workflow/study_update.h"
 #include "store/embedded/internal.h"
 
 enum { WORKERS = 8, REVIEWERS = 10 };

@@ -5,8 +5,8 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/study_patch.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 

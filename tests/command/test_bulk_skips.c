@@ -7,7 +7,7 @@
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 
 #define MUST(command, who, body) ck_assert_int_eq(reconciling_ask(&run, command, who, body), EVD_OK)
 

@@ -9,7 +9,7 @@
 
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/admission.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 
 static struct house house;
 static struct imports imports;

@@ -10,9 +10,9 @@
 #include "evidenced/effects/notice.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/effects/ticket.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/operation/phase.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/writes.h"
 
 enum { CROWD = EVD_INLINE_RECIPIENTS + 5, DAY_MS = 86400000 };

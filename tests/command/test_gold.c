@@ -7,7 +7,7 @@
 
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/task.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 
 #define EXPECT(code, command, who, body)                                                                               \
     ck_assert_int_eq(reconciling_ask(&run, &evd_command_##command, who, body), EVD_##code)

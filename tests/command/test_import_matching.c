@@ -6,8 +6,8 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/study_fields.h"
 #include "evidenced/domain/study_identity.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 
 extern const struct evd_job evd_job_backfill_citations;
 

@@ -3,7 +3,7 @@
 
 #include "evidenced/commands/integrity.h"
 #include "evidenced/commands/plans.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 
 enum { HOUR = 3600000, DAY = 24 * HOUR };
 

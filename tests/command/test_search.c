@@ -4,7 +4,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/search.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
 
 extern const struct evd_job evd_job_index_studies;
 

@@ -7,8 +7,8 @@
 #include "oracle.h"
 
 #include "evidenced/domain/answer.h"
-#include "evidenced/read/gold.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/tasks.h"
 
 /* Bodies are JSON with single quotes and $variables. */
 #define SESSION "'stage':$stage,'baseVersion':$base,'draft':$draft"

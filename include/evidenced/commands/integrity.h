@@ -3,8 +3,8 @@
 #define EVIDENCED_COMMANDS_INTEGRITY_H
 
 #include "evidenced/domain/integrity.h"
-#include "evidenced/read/verification.h"
 #include "evidenced/runtime/command.h"
+#include "evidenced/verify/verification.h"
 
 enum { EVD_CHECK_PAGE = 100 };
 

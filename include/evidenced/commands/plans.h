@@ -4,8 +4,8 @@
 #ifndef EVIDENCED_COMMANDS_PLANS_H
 #define EVIDENCED_COMMANDS_PLANS_H
 
-#include "evidenced/operation/job.h"
 #include "evidenced/operation/plan.h"
+#include "evidenced/runtime/job.h"
 
 #define EVD_PLAN(name) extern const struct evd_operation_plan evd_plan_##name;
 #define EVD_JOB(name)  extern const struct evd_job evd_job_##name;

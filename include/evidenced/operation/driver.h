@@ -21,8 +21,8 @@
 #ifndef EVIDENCED_OPERATION_DRIVER_H
 #define EVIDENCED_OPERATION_DRIVER_H
 
-#include "evidenced/operation/job.h"
 #include "evidenced/operation/plan.h"
+#include "evidenced/runtime/job.h"
 
 struct evd_clock;
 struct evd_driver;

@@ -2,9 +2,10 @@
 #ifndef EVIDENCED_SRC_COMMANDS_ADOPTION_ADOPTION_H
 #define EVIDENCED_SRC_COMMANDS_ADOPTION_ADOPTION_H
 
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/domain/external.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/definition.h"
 
 enum { EVD_PROBLEM_BYTES = 500 };
 

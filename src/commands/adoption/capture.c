@@ -1,8 +1,9 @@
 /* Moves capture logs into the ledger. One transaction inserts the entries and empties the log, so each moves once. */
-#include "commands/bulk/locking.h"
+#include "commands/support.h"
 #include "evidenced/commands/plans.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/workflow/bulk_locking.h"
 
 enum { PERIOD_MS = 10000, IDLE_ROUNDS = 30, BATCH = 25 }; /* a study with external answers can be large */
 

@@ -7,12 +7,12 @@
  * Evidence is append-only, so none is written before the commit, and nothing after the commit can be refused.
  */
 #include "commands/adoption/adoption.h"
-#include "commands/bulk/locking.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/effects/notice.h"
-#include "evidenced/read/operation.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/bulk_locking.h"
+#include "evidenced/workflow/operation_view.h"
 
 enum { LISTED_PROBLEMS = 50 };
 

@@ -7,9 +7,9 @@
 #include "commands/adoption/source.h"
 #include "evidenced/domain/cell.h"
 #include "evidenced/formats/screening_notes.h"
-#include "evidenced/read/operation.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/operation_view.h"
 
 /* One row while it is parsed. */
 struct parser {

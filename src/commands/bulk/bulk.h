@@ -7,10 +7,11 @@
 #ifndef EVIDENCED_SRC_COMMANDS_BULK_BULK_H
 #define EVIDENCED_SRC_COMMANDS_BULK_BULK_H
 
-#include "commands/bulk/locking.h"
-#include "commands/study/identities.h"
+#include "commands/support.h"
 #include "evidenced/domain/external.h"
 #include "evidenced/domain/study_patch.h"
+#include "evidenced/workflow/bulk_locking.h"
+#include "evidenced/workflow/identities.h"
 
 #define EVD_BULK_RETENTION_MS (INT64_C(30) * 24 * 60 * 60 * 1000)
 enum { EVD_BULK_PLAN_BATCH = 500 }; /* rows in a step that writes no study */

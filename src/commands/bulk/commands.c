@@ -3,8 +3,8 @@
 #include "commands/import/import_file.h"
 #include "commands/import/staging.h"
 #include "evidenced/commands/plans.h"
-#include "evidenced/read/operation.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/operation_view.h"
 
 static struct evd_outcome disabled(void) {
     return evd_refused(EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("The operator has turned bulk updates off."));

@@ -1,11 +1,11 @@
 /* Planning: fold the file's rows, or the before-images of the update to undo, into one change per study. */
 #include "commands/bulk/bulk.h"
-#include "commands/study/study_rows.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/title.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/study_rows.h"
 
 /* Whose data a decision or value of a patch is. */
 struct owner {

@@ -1,8 +1,8 @@
 /* Deletes the rows and before-images of bulk updates whose retention has ended. The summary stays. */
 #include "commands/bulk/bulk.h"
 #include "evidenced/commands/plans.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 
 enum { PERIOD_MS = 60 * 60 * 1000, BATCH_IDENTIFIERS = EVD_BULK_BATCH * EVD_LIMIT_STUDY_IDENTIFIERS };
 

@@ -2,12 +2,12 @@
  * Change requests on a Completed stage. A request stores the body of another command. Filing runs that command's
  * checks; approval runs them again and commits its writes, as the requester, together with the decision.
  */
-#include "commands/publication/definition.h"
+#include "commands/change/views.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/effects/notice.h"
-#include "evidenced/read/change_request.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/definition.h"
 
 struct change {
     struct evd_change_request *record; /* new, or a copy; NULL: not found */

@@ -3,13 +3,14 @@
 #define EVIDENCED_SRC_COMMANDS_CLAIM_H
 
 #include "commands/support.h"
-#include "evidenced/commands/study_update.h"
 #include "evidenced/domain/claim.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
-#include "evidenced/read/review.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/review.h"
+#include "evidenced/workflow/study_update.h"
+#include "evidenced/workflow/workload.h"
 
 /* A ledgered command below a stage's path. */
 #define EVD_STAGE_WORK(command_name, tail, capability, request_type, receipt_type)                                     \
@@ -28,23 +29,6 @@ struct evd_stage_study {
 
 struct evd_stage_study evd_stage_study_read(struct evd_call *call);
 
-/* What one reviewer holds in a project. */
-struct evd_workload {
-    struct evd_reviewer_queue *queue; /* mutable */
-    const struct evd_study *const *claimed;
-    size_t claimed_count;
-    bool at_limit; /* may not start another study in the stage */
-};
-
-/** rules: NULL to leave `at_limit` false. The study that the path names does not count towards the limit. */
-struct evd_workload evd_workload_read(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules);
-
-/** Write the queue. Every new claim must be recorded here. claimed: its study; nil for none. */
-void evd_workload_write(struct evd_call *call, const struct evd_workload *workload, evd_uuid claimed);
-
-/** Refused (admission) at the limit of unfinished studies. */
-struct evd_outcome evd_workload_refuse(const struct evd_workload *workload);
-
 /** Every reason why the caller may not claim the slot, or keep a claim on it. */
 struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot, const struct evd_study_update *update,
                                     const struct evd_workload *workload);
@@ -53,32 +37,12 @@ struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot,
 struct evd_claim_view *evd_claim_take(struct evd_call *call, struct evd_slot slot, struct evd_study *study,
                                       evd_uuid page);
 
-/** Name the draft that may back the claim. A claim on a profile has none and leaves *slot alone. */
-void evd_claim_want_draft(struct evd_call *call, const struct evd_study *study, const struct evd_claim *claim,
-                          const struct evd_session_draft **slot);
-
-/* The claims of a member who loses the reviewer role. */
-struct evd_revocation {
-    evd_uuid reviewer;
-    struct evd_workload workload;
-    struct evd_study_update *updates;
-};
-
-/** NULL unless `roles` takes the reviewer role from the member `before` (may be NULL). */
-struct evd_revocation *evd_revocation_read(struct evd_call *call, const struct evd_membership *before,
-                                           struct evd_texts roles);
-
-/** Release them. Accepts NULL. */
-void evd_revocation_write(struct evd_call *call, const struct evd_revocation *revocation);
-
 /** At most `limit` records of an index that ends in a random key, after `key`. stage: NULL for the studies index. */
 size_t evd_pool_scan(struct evd_call *call, const struct evd_stage *stage, int64_t key, size_t limit,
                      void *ret_records);
 
 /** A mutable copy of the stage's pool record, or a new one. */
 struct evd_stage_pool *evd_pool_change(struct evd_call *call, const struct evd_stage_rules *rules);
-
-void evd_pool_entry_write(struct evd_call *call, const struct evd_pool_entry *stored, struct evd_pool_entry *entry);
 
 /** Append to the pool ledger, at most once per call. Sets the event's id, actor and time. */
 void evd_pool_log(struct evd_call *call, struct evd_pool_event event, bool notifies);

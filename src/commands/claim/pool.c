@@ -1,8 +1,8 @@
 /* A pool's records, and its background work: filling the entries, and removing expired claims. */
 #include "commands/claim/claim.h"
 #include "evidenced/effects/notice.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/operation/phase.h"
+#include "evidenced/runtime/job.h"
 
 enum { FILL_BATCH = 200, EXPIRY_BATCH = 32 };
 

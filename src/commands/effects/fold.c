@@ -1,8 +1,8 @@
 /* The writers of stage totals: the periodic fold, and the request for a recount. */
 #include "commands/support.h"
-#include "evidenced/commands/study_update.h"
 #include "evidenced/effects/statistics.h"
-#include "evidenced/operation/job.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/workflow/study_update.h"
 
 enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000, FOLD_IDLE_ROUNDS = 150 };
 _Static_assert(EVD_LIMIT_READ_KEYS + FOLD_RECORDS <= EVD_LIMIT_WRITES, "a fold fits one commit");

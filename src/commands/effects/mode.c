@@ -4,8 +4,9 @@
  * Both directions pass through a state that is safe beside either mode: totals are not used, but pending records are
  * written. Once the commands that saw the old mode have ended, the totals are discarded and the new mode is stored.
  */
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/definition.h"
 
 enum { MOST_STAGES = EVD_LIMIT_READ_KEYS / 2 }; /* a stage takes two writes */
 

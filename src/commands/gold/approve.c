@@ -1,6 +1,6 @@
 /* Bulk approval: one pass over a form's open tasks that publishes those without a difference. */
 #include "commands/gold/gold.h"
-#include "commands/publication/definition.h"
+#include "evidenced/workflow/definition.h"
 
 enum { BATCH = 32, BATCH_ANSWERS = 1000 };
 _Static_assert((EVD_LIMIT_PINS + BATCH_ANSWERS) * 2 + BATCH * 200 <= EVD_LIMIT_WRITES, "a batch fits one commit");

@@ -2,9 +2,14 @@
 #ifndef EVIDENCED_SRC_COMMANDS_GOLD_H
 #define EVIDENCED_SRC_COMMANDS_GOLD_H
 
-#include "commands/claim/claim.h"
+#include "commands/gold/views.h"
+#include "commands/support.h"
+#include "evidenced/domain/claim.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
 #include "evidenced/effects/notice.h"
-#include "evidenced/read/gold.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 #define EVD_TASK_COMMAND(command_name, tail, capability, request_type, receipt_type)                                   \
     .name = (command_name), .method = EVD_COMMAND_POST, .path = EVD_TASK_PATH tail, .needs = (capability),             \
@@ -38,12 +43,6 @@ void evd_task_touch(struct evd_call *call, struct evd_gold_task *task);
 
 /** Write the study and render a task receipt. draft_etag: 0 for none. */
 void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag);
-
-#define EVD_TASK_NOTICE(notice_kind, study_id, form_id)                                                                \
-    ((struct evd_notice){.kind = EVD_NOTICE_##notice_kind, .subject = (form_id), .study = (study_id)})
-
-/** For evd_study_update_write, before the Study is written: queue entries, returned reviews and their notices. */
-void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update);
 
 struct evd_gold_publication;
 

@@ -1,44 +1,9 @@
-/* Maintaining the task queues: on every study write, for older studies, and when assignments fall due. */
+/* Maintaining the task queues: for older studies, and when assignments fall due. */
 #include "commands/gold/gold.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 
 enum { BACKFILL_BATCH = 200, EXPIRY_BATCH = 32 };
-
-static void notice_changes(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
-    const struct evd_gold_task *task = evd_task_find(update->study, form);
-    evd_uuid study = update->study->base.id;
-    if (task->claim != NULL &&
-        !evd_uuid_equal(evd_task_fingerprint(update->before, form), evd_task_fingerprint(update->study, form)))
-        evd_notify_next_day(call, EVD_TASK_NOTICE(INPUTS_CHANGED, study, form), task->claim->editor);
-    if (task->review == NULL) return;
-    const struct evd_summary_member *member = evd_task_reviewer(update->study, form, task->review->reviewer);
-    if (member->version_seq == task->review->base_seq || member->state.value == EVD_SESSION_SAVED_INCOMPLETE) return;
-    evd_notify_next_day(call, EVD_TASK_NOTICE(REVIEW_RETURNED, study, form), task->review->requested_by);
-    evd_task_change(update->study, form, evd_call_arena(call))->review = NULL;
-}
-
-static const struct evd_task_entry *stored_entry(const struct evd_study_update *update, evd_uuid form) {
-    const struct evd_form_summary *before = evd_summary_find(update->before->summary, form);
-    return before == NULL ? NULL : update->task_entries[before - update->before->summary->forms.items];
-}
-
-void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update) {
-    const struct evd_canonical_summary *summary = evd_summary_of(update->study);
-    for (size_t i = 0; update->workflow->count > 0 && i < summary->forms.count; i++) {
-        evd_uuid form = summary->forms.items[i].form;
-        notice_changes(call, update, form);
-        const struct evd_task_entry *stored = stored_entry(update, form);
-        struct evd_task_entry *entry = evd_task_entry_of(update->study, form, evd_call_arena(call));
-        if (evd_task_entry_matches(stored, entry)) continue;
-        if (entry == NULL) {
-            EVD_DELETE_RECORD(call, task_entry, stored);
-            continue;
-        }
-        if (stored != NULL) entry->base = stored->base;
-        EVD_PUT_RECORD(call, task_entry, entry);
-    }
-}
 
 /* The backfill does not write studies. A race can leave an entry for a task that is not open; Next checks the study. */
 

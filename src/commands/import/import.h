@@ -12,8 +12,9 @@
 #ifndef EVIDENCED_SRC_COMMANDS_IMPORT_H
 #define EVIDENCED_SRC_COMMANDS_IMPORT_H
 
-#include "commands/study/study_rows.h"
+#include "commands/support.h"
 #include "evidenced/operation/plan.h"
+#include "evidenced/workflow/study_rows.h"
 
 /* The steps. Those that go on for whoever asked, and may find that they may not any more: */
 extern const struct evd_command evd_command_judge_import_batch;

@@ -4,8 +4,8 @@
  */
 #include "commands/import/import_file.h"
 #include "commands/import/staging.h"
-#include "commands/report/source.h"
-#include "evidenced/read/operation.h"
+#include "evidenced/workflow/operation_view.h"
+#include "evidenced/workflow/source.h"
 
 /* Lives as long as the call. */
 struct upload {

@@ -2,7 +2,7 @@
  * An import's steps forward: judge a batch, report what was found of it, apply it.
  */
 #include "commands/import/import.h"
-#include "commands/publication/definition.h"
+#include "evidenced/workflow/definition.h"
 
 struct import_step {
     struct evd_batch_reads reads;

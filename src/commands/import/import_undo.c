@@ -10,9 +10,9 @@
 #include "commands/import/import.h"
 #include "evidenced/base/canary.h"
 #include "evidenced/domain/study.h"
-#include "evidenced/read/operation.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/operation_view.h"
 
 struct begin_undo {
     const struct evd_operation *import, *undo; /* undo: the last, if it was undone before */

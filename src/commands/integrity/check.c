@@ -1,8 +1,9 @@
 /* A project's check record: closed by a restore, claimed and filled in by the checker, or reopened by a person. */
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/commands/integrity.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/workflow/definition.h"
 
 struct check {
     struct evd_project_check record;         /* a copy, or a new one */

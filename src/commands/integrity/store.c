@@ -1,8 +1,8 @@
 /* Internal commands on the store as a whole: its projects with their checks, and its origin. */
 #include "commands/support.h"
 #include "evidenced/commands/integrity.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 
 struct listing {
     const struct evd_known_project *const *projects;

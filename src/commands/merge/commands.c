@@ -1,6 +1,6 @@
 /* The commands on a study's lifecycle and on the duplicate queue. */
 #include "commands/merge/transition.h"
-#include "evidenced/read/merge.h"
+#include "evidenced/workflow/merge.h"
 
 static void step_read(struct evd_call *call, struct evd_phase_step *step) {
     step->reads = evd_transition_read(call, evd_workflow_read(call), *(const struct evd_transition_order *)step->state);

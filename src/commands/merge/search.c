@@ -7,8 +7,8 @@
 #include "commands/merge/transition.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/duplicate_index.h"
-#include "evidenced/read/merge.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/merge.h"
 
 enum { COMPARE_BATCH = 200, PAIR_BATCH = 50, MAX_STUDIES = 400000 };
 

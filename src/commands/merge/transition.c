@@ -1,14 +1,14 @@
 #include "commands/merge/transition.h"
 
-#include "commands/merge/event.h"
-#include "commands/search/indexer.h"
-#include "commands/study/study_rows.h"
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/search_queue.h"
+#include "evidenced/workflow/study_event.h"
+#include "evidenced/workflow/study_rows.h"
 
 enum { USUAL_SESSIONS = 16, MAX_SESSIONS = 4000 };
 enum { MAX_RESOLUTIONS = 2 * EVD_LIMIT_SUMMARY_MEMBERS }; /* what a study event holds */

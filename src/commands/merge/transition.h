@@ -5,8 +5,9 @@
 #ifndef EVIDENCED_SRC_COMMANDS_MERGE_TRANSITION_H
 #define EVIDENCED_SRC_COMMANDS_MERGE_TRANSITION_H
 
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/domain/merge.h"
+#include "evidenced/workflow/definition.h"
 
 /* The stored pairs with one study in each of two groups. A group is a study and its aliases. */
 struct evd_pairs {

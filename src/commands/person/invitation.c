@@ -1,7 +1,7 @@
 /* Invitations. The client generates the secret, so a retry is safe and no stored receipt contains it. */
 #include "evidenced/domain/invitation.h"
+#include "commands/person/views.h"
 #include "commands/project/members.h"
-#include "evidenced/read/invitation.h"
 #include "evidenced/records/keys.h"
 
 enum { DEFAULT_HOURS = 168, HOUR_MS = 3600000, RANDOM_UUID_VERSION = 4, BODY_BYTES = 64 * 1024 };

@@ -4,7 +4,8 @@
  * The flag is copied to every membership, which each command reads anyway. Every change of members also writes the
  * project, so it conflicts with this command and no membership is missed.
  */
-#include "commands/publication/definition.h"
+#include "commands/support.h"
+#include "evidenced/workflow/definition.h"
 
 struct enrolment {
     const struct evd_project *project;

@@ -1,9 +1,10 @@
 /*
  * Projects and who works in them.
  */
-#include "commands/claim/claim.h"
 #include "commands/project/members.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/workload.h"
 
 /* Create a project: whoever may, becomes its administrator. */
 

@@ -4,8 +4,9 @@
 #ifndef EVIDENCED_SRC_COMMANDS_PUBLICATION_H
 #define EVIDENCED_SRC_COMMANDS_PUBLICATION_H
 
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/domain/sharing.h"
+#include "evidenced/workflow/definition.h"
 
 #define EVD_PUBLICATION_OUTCOMES                                                                                       \
     EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_VALIDATION_FAILED, EVD_PUBLICATION_IN_PROGRESS, EVD_STAGE_COMPLETED,  \

@@ -1,8 +1,9 @@
 /*
  * Renaming a project, a form or a stage. A name is not part of any published version.
  */
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/definition.h"
 
 struct rename {
     const struct evd_record *head;

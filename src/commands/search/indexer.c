@@ -1,46 +1,16 @@
-#include "commands/search/indexer.h"
-
+#include "commands/support.h"
 #include "evidenced/domain/search.h"
-#include "evidenced/operation/job.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/workflow/search_queue.h"
 
-enum { BATCH_STUDIES = 100, PERIOD_MS = 2000, IDLE_ROUNDS = 150, QUIET_MS = 1000, MAX_DELAY_MS = 60000 };
-
-struct evd_search_queue {
-    struct evd_uuids studies;
-    const struct evd_search_queue *next;
-};
-
-void evd_search_queue_add(struct evd_search_queue **queue, struct evd_arena *arena, const struct evd_study *before,
-                          const struct evd_study *after) {
-    const struct evd_study *study = after != NULL ? after : before;
-    if (study == NULL || !evd_search_terms_may_differ(before, after)) return;
-    if (*queue == NULL || (*queue)->studies.count == BATCH_STUDIES) {
-        struct evd_search_queue *batch = EVD_NEW(arena, struct evd_search_queue);
-        batch->studies.items = EVD_NEW_ARRAY(arena, evd_uuid, BATCH_STUDIES);
-        batch->next = *queue;
-        *queue = batch;
-    }
-    struct evd_uuids *studies = &(*queue)->studies;
-    if (!evd_uuids_contain(*studies, study->base.id)) studies->items[studies->count++] = study->base.id;
-}
-
-void evd_search_queue_write(const struct evd_search_queue *queue, struct evd_call *call) {
-    for (; queue != NULL; queue = queue->next) {
-        const struct evd_text parts[] = {{(const char *)queue->studies.items, queue->studies.count * sizeof(evd_uuid)},
-                                         {(const char *)&call->stamp, sizeof call->stamp}};
-        struct evd_search_backlog backlog = {.base.id = evd_uuid_derive("searchBacklog", parts, 2),
-                                             .studies = queue->studies,
-                                             .queued_at = call->now_ms};
-        EVD_INSERT_RECORD(call, search_backlog, &backlog);
-    }
-}
+enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, QUIET_MS = 1000, MAX_DELAY_MS = 60000 };
 
 struct indexing {
     struct evd_search_backfill backfill;
     const struct evd_search_backlog *backlog;
-    const struct evd_study *studies[BATCH_STUDIES];
-    const struct evd_search_entry *entries[BATCH_STUDIES];
+    const struct evd_study *studies[EVD_SEARCH_BATCH];
+    const struct evd_search_entry *entries[EVD_SEARCH_BATCH];
     size_t count;
     bool has_work;
 };
@@ -69,12 +39,14 @@ static void read_backlog(struct evd_call *call, struct indexing *state) {
 
 static void read_older_studies(struct evd_call *call, struct indexing *state) {
     const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = state->backfill.after_key};
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_studies, .after = &after, .after_id = state->backfill.after_study, .limit = BATCH_STUDIES};
+    const struct evd_scan scan = {.index = EVD_INDEX_studies,
+                                  .after = &after,
+                                  .after_id = state->backfill.after_study,
+                                  .limit = EVD_SEARCH_BATCH};
     const struct evd_study *const *found;
     evd_reader_scan(call, &scan, &found, &state->count);
     state->has_work = true;
-    state->backfill.is_done = state->count < BATCH_STUDIES;
+    state->backfill.is_done = state->count < EVD_SEARCH_BATCH;
     for (size_t i = 0; i < state->count; i++) {
         state->studies[i] = found[i];
         state->backfill.after_key = found[i]->random_key;

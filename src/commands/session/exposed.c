@@ -1,7 +1,7 @@
 #include "commands/session/exposed.h"
 
-#include "evidenced/read/merge.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/merge.h"
 
 void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const evd_uuid *asked, size_t count) {
     exposed->asked = asked;

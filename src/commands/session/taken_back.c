@@ -2,8 +2,8 @@
 
 #include "evidenced/domain/answer.h"
 #include "evidenced/domain/sharing.h"
-#include "evidenced/read/merge.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/merge.h"
 
 static void want_head(struct evd_call *call, evd_uuid context, const struct evd_annotation_head **slot) {
     EVD_WANT(call, ANNOTATION_HEAD,

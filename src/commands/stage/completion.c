@@ -1,15 +1,16 @@
 /*
  * Stage completion: fence, drain, verify, then commit or revert. A dry run verifies without a fence.
  */
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
 #include "evidenced/effects/notice.h"
-#include "evidenced/read/merge.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/merge.h"
 
 /* One step of the verification. */
 struct check {

@@ -1,6 +1,6 @@
 /* A stage's readiness: the verifying phases of its completion, run in one snapshot without storing an operation. */
-#include "commands/publication/definition.h"
-#include "evidenced/read/views.h"
+#include "commands/support.h"
+#include "evidenced/workflow/definition.h"
 
 /* What is carried from one batch to the next; a batch's own memory is freed. */
 struct readiness {

@@ -1,11 +1,12 @@
 /*
  * A stage's settings: the first version, written with the stage, and later ones.
  */
-#include "commands/publication/definition.h"
+#include "commands/support.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/definition.h"
 
 enum { DEFAULT_TIMEOUT_MINUTES = 120, DEFAULT_GRACE_MINUTES = 120 };
 enum { MOST_STAGES = 200 }; /* commands on studies read them all */

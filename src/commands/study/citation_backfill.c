@@ -2,8 +2,9 @@
  * Gives each study of the first release the citation that added it, made from its current fields, and a fingerprint
  * when it has no identifier. Studies are not changed.
  */
-#include "commands/study/identities.h"
-#include "evidenced/operation/job.h"
+#include "commands/support.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/workflow/identities.h"
 
 enum { PAGE_STUDIES = 100 };
 

@@ -2,9 +2,10 @@
  * Correct a study's bibliographic fields. An identifier that the study gives up is free at once. It may take one that
  * other studies hold only when its title differs from theirs.
  */
-#include "commands/study/identities.h"
+#include "commands/support.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/title.h"
+#include "evidenced/workflow/identities.h"
 
 struct correct_study {
     const struct evd_study *study;

@@ -3,10 +3,11 @@
  *
  * A match is reported and never merged. All or nothing, unless refused rows are to be skipped.
  */
-#include "commands/publication/definition.h"
-#include "commands/report/source.h"
-#include "commands/study/study_rows.h"
+#include "commands/support.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/source.h"
+#include "evidenced/workflow/study_rows.h"
 
 struct add_studies {
     struct evd_study_rows rows;

@@ -1,0 +1,38 @@
+/*
+ * Periodic jobs: internal commands that the driver runs at start-up and then at an interval.
+ *
+ * Every daemon runs every job, so a job decides from stored records alone and must be safe to run twice at once.
+ */
+#ifndef EVIDENCED_RUNTIME_JOB_H
+#define EVIDENCED_RUNTIME_JOB_H
+
+#include "evidenced/runtime/call.h"
+
+struct evd_job {
+    const struct evd_command *command;
+    int64_t period_ms; /* between rounds; 0: one round at start-up */
+    bool per_project;  /* once for each project; otherwise once, with the nil project */
+    unsigned
+        idle_rounds; /* above 0: a project without recent commits by this daemon is visited once in so many rounds */
+};
+
+/* The members that every job's command has. It may write any record of its project. */
+#define EVD_JOB_COMMAND(job_name)                                                                                      \
+    .name = (job_name), .commit = EVD_COMMIT_SWAP, .scope = EVD_WRITES_DEFINITIONS, .of_service = true
+
+struct evd_job_run {
+    bool again;     /* work is left: run again for this project without waiting for the next round */
+    bool is_queue;  /* set by a job that takes the first item of a queue after `skipped` */
+    size_t skipped; /* items that failed in this round */
+};
+
+/** After a failed run: true if the queue's next item is to be tried. The failed one stays for the next round. */
+bool evd_job_run_skip(struct evd_job_run *run, enum evd_outcome_code failure);
+
+/** For a job's derive. A call that the driver did not make gets a run of its own. */
+static inline struct evd_job_run *evd_job_run_of(struct evd_call *call) {
+    if (call->request == NULL) call->request = EVD_NEW(call->arena, struct evd_job_run);
+    return call->request;
+}
+
+#endif

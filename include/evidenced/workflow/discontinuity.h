@@ -1,0 +1,16 @@
+/* The restores in a project's history. */
+#ifndef EVIDENCED_WORKFLOW_DISCONTINUITY_H
+#define EVIDENCED_WORKFLOW_DISCONTINUITY_H
+
+#include "evidenced/runtime/call.h"
+#include "evidenced/workflow/views.h"
+
+struct evd_discontinuities {
+    struct evd_discontinuity_view *items;
+    size_t count;
+};
+
+/** For a command's read: the latest EVD_LIMIT_PAGE restores, newest first, in the attempt's arena. */
+struct evd_discontinuities evd_discontinuities_read(struct evd_call *call);
+
+#endif

@@ -1,0 +1,24 @@
+/* Reading a frozen PRISMA report, for its views and for verification. */
+#ifndef EVIDENCED_WORKFLOW_FLOW_REPORT_H
+#define EVIDENCED_WORKFLOW_FLOW_REPORT_H
+
+#include "evidenced/domain/flow.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/runtime/reader.h"
+
+/* A call's state. All but `outcome` is set only when that is EVD_OK. */
+struct evd_flow_reads {
+    struct evd_outcome outcome;
+    struct evd_flow *flow;
+    struct evd_text entries;
+    const struct evd_flow_report *report; /* NULL: the current flow */
+};
+
+/** Read a frozen report's entries. The outcome is StoreCorrupt unless both of its digests match. */
+struct evd_flow_reads evd_flow_report_read(struct evd_call *call, const struct evd_flow_report *report);
+
+static inline evd_uuid evd_flow_chunk_id(const struct evd_call *call, evd_uuid report, int64_t number) {
+    return evd_made_id("flowChunk", call->ids.project, report, (uint64_t)number);
+}
+
+#endif

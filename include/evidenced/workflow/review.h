@@ -1,0 +1,32 @@
+/* Views of a study's claims and screening, for other views and for receipts. All live in the attempt's arena. */
+#ifndef EVIDENCED_WORKFLOW_REVIEW_H
+#define EVIDENCED_WORKFLOW_REVIEW_H
+
+#include "evidenced/runtime/call.h"
+#include "evidenced/workflow/views.h"
+
+/**
+ * Read the studies on which a reviewer has a stored claim; returns their number. They are found through the reviewer's
+ * queue (may be NULL), because an index scan would pass a tombstone for every claim the reviewer ever held.
+ */
+size_t evd_claimed_studies_read(struct evd_call *call, const struct evd_reviewer_queue *queue, evd_uuid reviewer,
+                                const struct evd_study *const **ret_studies);
+
+/** NULL for a NULL claim. */
+struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd_study *study,
+                                         const struct evd_claim *claim);
+
+/** NULL when nobody holds an unexpired claim. */
+struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_study *study);
+
+/** May the caller see this outcome and the votes behind it? */
+bool evd_view_sees_votes(const struct evd_call *call, const struct evd_screening_outcome *outcome);
+
+/** Read phase: the profiles in the study's summary, in its order. The next fetch fills the array. */
+const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study);
+
+/** One for each profile in the study's summary, blinded for the caller; NULL when there is none. */
+struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call, const struct evd_study *study,
+                                                          const struct evd_profile *const *profiles);
+
+#endif

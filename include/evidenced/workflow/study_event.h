@@ -1,0 +1,13 @@
+/* The lifecycle ledger. */
+#ifndef EVIDENCED_WORKFLOW_STUDY_EVENT_H
+#define EVIDENCED_WORKFLOW_STUDY_EVENT_H
+
+#include "evidenced/workflow/outcomes.h"
+
+/**
+ * In derive: append an event to a study, which the caller writes afterwards. Fills in the event's key, study, actor and
+ * time, and sets the study's removal to what the event implies.
+ */
+void evd_study_event_write(struct evd_call *call, struct evd_study *study, struct evd_study_event event);
+
+#endif

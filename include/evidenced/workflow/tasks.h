@@ -1,0 +1,27 @@
+/* What reconciliation shares with other features: task queues and candidates. The read functions fetch. */
+#ifndef EVIDENCED_WORKFLOW_TASKS_H
+#define EVIDENCED_WORKFLOW_TASKS_H
+
+#include "evidenced/domain/comparison.h"
+#include "evidenced/domain/task.h"
+#include "evidenced/effects/notice.h"
+#include "evidenced/workflow/study_update.h"
+
+#define EVD_TASK_NOTICE(notice_kind, study_id, form_id)                                                                \
+    ((struct evd_notice){.kind = EVD_NOTICE_##notice_kind, .subject = (form_id), .study = (study_id)})
+
+/** For evd_study_update_write, before the Study is written: queue entries, returned reviews and their notices. */
+void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update);
+
+/** The current versions of the qualifying sessions, sorted. */
+struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
+
+/**
+ * Read these session versions as candidates, with the newest form version among them; evd_compare comes next.
+ * `comparison` is zeroed, or was used for another study in this attempt.
+ * Returns EVD_OK, SizeLimitExceeded, FormVersionNotRenderable or StoreCorrupt.
+ */
+struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,
+                                       struct evd_comparison *comparison);
+
+#endif

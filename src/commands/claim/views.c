@@ -1,0 +1,195 @@
+/* Who works on what: a stage's claims, the caller's work list, and the pool ledger. */
+#include "commands/support.h"
+#include "evidenced/domain/draft.h"
+#include "evidenced/domain/standing.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/review.h"
+
+/* The claims taken through the path's stage; without a stage, the caller's own. */
+static void show_claimed(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    const struct evd_study *study = (const struct evd_study *)record;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct evd_claimed_study_view *view = ret_item;
+    (void)at;
+    *view = (struct evd_claimed_study_view){.study = record->id, .title = study->title};
+    view->claims.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claim_view, summary->claims.count);
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        if (evd_uuid_is_nil(call->ids.stage) ? evd_uuid_equal(claim->reviewer, call->caller)
+                                             : evd_uuid_equal(claim->route_stage, call->ids.stage))
+            view->claims.items[view->claims.count++] = *evd_claim_view_of(call, study, claim);
+    }
+}
+
+struct stage_list {
+    const struct evd_stage *stage;
+    const struct evd_stage_pool *pool;
+    struct evd_page_scan page;
+};
+
+static const struct evd_list_view claims = {
+    .index = EVD_INDEX_claims_of_stage, .fixed = 1, .answer = &evd_type_claimed_study_page, .show = show_claimed};
+static const struct evd_list_view events = {.index = EVD_INDEX_pool_events, .fixed = 1, .descending = true};
+
+static const struct evd_list_view *list_of(const struct evd_call *call) {
+    return call->command->answer == claims.answer ? &claims : &events;
+}
+
+static struct evd_outcome stage_list_parse(struct evd_call *call) {
+    return evd_list_check(call, list_of(call));
+}
+
+static void stage_list_read(struct evd_call *call) {
+    struct stage_list *state = EVD_CALL_STATE(call, stage_list);
+    EVD_WANT(call, STAGE, call->ids.stage, &state->stage);
+    EVD_WANT(call, STAGE_POOL, call->ids.stage, &state->pool);
+    evd_reader_fetch(call);
+    evd_list_read(call, list_of(call), &(struct evd_value){.kind = EVD_VALUE_UUID, .uuid = call->ids.stage}, 0,
+                  &state->page);
+}
+
+#define STAGE_LIST                                                                                                     \
+    .query = EVD_QUERY_PAGE, .parse = stage_list_parse, .read = stage_list_read, .refuse = evd_view_refuse_missing
+
+static void claims_derive(struct evd_call *call) {
+    evd_list_answer(call, &claims, &((struct stage_list *)call->state)->page);
+}
+
+const struct evd_command evd_command_list_claims = {
+    EVD_VIEW("ListClaims", "/v1/projects/{project}/stages/{stage}/claims", EVD_CAN_SEE_OTHERS),
+    .answer = &evd_type_claimed_study_page,
+    STAGE_LIST,
+    .derive = claims_derive,
+};
+
+static void events_derive(struct evd_call *call) {
+    const struct stage_list *state = call->state;
+    struct evd_pool_event_page view = {.next = evd_list_next(call, &events, &state->page),
+                                       .plan_version = state->pool == NULL ? 0 : state->pool->batch_seq};
+    view.items.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pool_event_view, state->page.count);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_pool_event *event = (const struct evd_pool_event *)state->page.records[i];
+        view.items.items[view.items.count++] = (struct evd_pool_event_view){.kind = event->kind,
+                                                                            .studies = event->studies,
+                                                                            .reviewer = event->reviewer,
+                                                                            .actor = event->actor,
+                                                                            .at = event->at};
+    }
+    evd_call_receipt(call, &evd_type_pool_event_page, &view);
+}
+
+const struct evd_command evd_command_list_pool_events = {
+    EVD_VIEW("ListPoolEvents", "/v1/projects/{project}/stages/{stage}/pool-ledger", EVD_CAN_ADMINISTER),
+    .answer = &evd_type_pool_event_page,
+    STAGE_LIST,
+    .derive = events_derive,
+};
+
+/* The work list filters the caller's sessions. Descending by state puts the completed ones last. */
+static const struct evd_page_order by_state = {EVD_INDEX_sessions_of_author, 2, {EVD_VALUE_TEXT, EVD_VALUE_UUID}};
+
+struct work {
+    struct evd_page_scan page;
+    struct work_row {
+        const struct evd_form *form;
+        const struct evd_session_draft *draft;
+        const struct evd_study *study; /* read only for rows that are shown */
+        struct evd_work_view view;
+    } rows[EVD_LIMIT_PAGE];
+    const struct evd_study *const *claimed;
+    size_t claimed_count;
+};
+
+static struct evd_outcome work_parse(struct evd_call *call) {
+    return evd_page_check(call, &by_state);
+}
+
+static const struct evd_form_session *session_at(const struct work *state, size_t at) {
+    return (const struct evd_form_session *)state->page.records[at];
+}
+
+static bool needs_updating(const struct evd_form_session *session, const struct evd_form *form) {
+    if (form == NULL) return false;
+    enum evd_standing standing =
+        evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version, form->published_seq,
+                        form->policies.items, form->policies.count);
+    return standing == EVD_STANDING_NEEDS_UPDATING || standing == EVD_STANDING_PINNED_OLDER_NOT_COUNTED;
+}
+
+static void work_read(struct evd_call *call) {
+    struct work *state = EVD_CALL_STATE(call, work);
+    struct evd_value *caller = EVD_NEW(evd_call_arena(call), struct evd_value);
+    *caller = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = call->caller};
+    const struct evd_reviewer_queue *queue;
+    EVD_WANT(call, REVIEWER_QUEUE, evd_membership_id(call->ids.project, call->caller), &queue);
+    state->page = (struct evd_page_scan){
+        .order = &by_state, .equal = caller, .equal_count = 1, .limit = EVD_LIMIT_PAGE, .descending = true};
+    evd_reader_fetch(call);
+    evd_page_read(call, &state->page);
+    if (call->page.cursor.bytes == NULL)
+        state->claimed_count = evd_claimed_studies_read(call, queue, call->caller, &state->claimed);
+    for (size_t i = 0; i < state->page.count; i++) {
+        EVD_WANT(call, FORM, session_at(state, i)->form, &state->rows[i].form);
+        EVD_WANT(call, SESSION_DRAFT, session_at(state, i)->base.id, &state->rows[i].draft);
+    }
+    evd_reader_fetch(call);
+    size_t examined = 0;
+    for (size_t shown = 0; examined < state->page.count && shown < call->page.limit; examined++) {
+        const struct evd_form_session *session = session_at(state, examined);
+        struct work_row *row = &state->rows[examined];
+        row->view = (struct evd_work_view){.study = session->study,
+                                           .form = session->form,
+                                           .stage = session->route_stage,
+                                           .state = session->state,
+                                           .has_draft = row->draft != NULL && evd_draft_places(row->draft->content) > 0,
+                                           .needs_updating = needs_updating(session, row->form)};
+        if (!row->view.has_draft && !row->view.needs_updating && session->state.value != EVD_SESSION_SAVED_INCOMPLETE)
+            continue;
+        EVD_WANT(call, STUDY, session->study, &row->study);
+        shown++;
+    }
+    state->page.more |= examined < state->page.count;
+    state->page.count = examined;
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < examined; i++)
+        state->rows[i].study = evd_study_primary_read(call, state->rows[i].study);
+}
+
+static void work_derive(struct evd_call *call) {
+    struct work *state = call->state;
+    struct evd_work_page view = {
+        .items = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_work_view, state->page.count), 0},
+        .claims = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claimed_study_view, state->claimed_count),
+                   state->claimed_count}};
+    for (size_t i = 0; i < state->claimed_count; i++)
+        show_claimed(call, &state->claimed[i]->base, i, &view.claims.items[i]);
+    for (size_t i = 0; i < state->page.count; i++) {
+        if (!evd_study_is_there(state->rows[i].study) ||
+            !evd_study_counts_session(state->rows[i].study, session_at(state, i)))
+            continue;
+        state->rows[i].view.study = state->rows[i].study->base.id;
+        state->rows[i].view.title = state->rows[i].study->title;
+        view.items.items[view.items.count++] = state->rows[i].view;
+    }
+    if (state->page.more) {
+        const struct evd_form_session *last = session_at(state, state->page.count - 1);
+        const struct evd_value position[] = {
+            {.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_session_state, last->state)},
+            {.kind = EVD_VALUE_UUID, .uuid = last->form}};
+        view.next = evd_page_next(call, &state->page, position);
+    }
+    evd_call_receipt(call, &evd_type_work_page, &view);
+}
+
+const struct evd_command evd_command_list_work = {
+    EVD_VIEW("ListWork", "/v1/projects/{project}/work", EVD_CAN_READ),
+    .answer = &evd_type_work_page,
+    .query = EVD_QUERY_PAGE,
+    .parse = work_parse,
+    .read = work_read,
+    .derive = work_derive,
+};

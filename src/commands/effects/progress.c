@@ -1,0 +1,76 @@
+/* A stage's progress: the folded totals plus what is still pending. */
+#include "commands/support.h"
+#include "evidenced/effects/statistics.h"
+#include "evidenced/records/keys.h"
+
+struct progress {
+    const struct evd_settings_version *settings;
+    struct evd_stage_totals *totals;
+    bool complete, fold_off;
+};
+
+static void progress_read(struct evd_call *call) {
+    struct progress *state = EVD_CALL_STATE(call, progress);
+    const struct evd_stage *stage;
+    const struct evd_stage_totals *stored;
+    EVD_WANT(call, STAGE, call->ids.stage, &stage);
+    EVD_WANT(call, STAGE_TOTALS, call->ids.stage, &stored);
+    evd_reader_fetch(call);
+    if (stage == NULL) return;
+    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage->base.id, stage->settings_seq),
+             &state->settings);
+    struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
+    if (state->settings == NULL) return;
+    if (stage->fold_off) {
+        state->totals = evd_statistics_count(call, state->settings);
+        state->complete = state->fold_off = true;
+        return;
+    }
+    state->totals = evd_statistics_fold(call, stored, state->settings, pending);
+    if (pending.more) return;
+    if (!evd_totals_are_complete(state->totals)) evd_statistics_recount(call, state->totals, state->settings);
+    state->complete = evd_totals_are_complete(state->totals);
+}
+
+/*
+ * A total that depends on verdicts reveals a colleague's vote when compared before and after one's own. That includes
+ * `pending`, where a tie waits for a third vote, and the extraction totals, which count only included studies.
+ */
+static void blind(struct evd_stage_progress *view, struct evd_arena *arena) {
+    view->blinded = EVD_NEW(arena, struct evd_blinded_progress);
+    view->blinded->untouched = view->screening->untouched;
+    view->blinded->started = view->studies - view->screening->untouched;
+    view->screening = NULL;
+    view->extraction = NULL;
+}
+
+static void progress_derive(struct evd_call *call) {
+    const struct progress *state = call->state;
+    const struct evd_stage_totals *totals = state->totals;
+    struct evd_stage_progress view = {.complete = state->complete,
+                                      .fold_off = state->fold_off,
+                                      .studies = totals->studies,
+                                      .screening = evd_uuid_is_nil(state->settings->profile) ? NULL : totals->screening,
+                                      .extraction = evd_uuid_is_nil(state->settings->form) ? NULL : totals->extraction,
+                                      .reviewers = {totals->reviewers.items, 0}};
+    if (view.screening != NULL && !evd_view_sees_others(call)) blind(&view, evd_call_arena(call));
+    /* Not reconcilers: these rows could reveal who wrote a candidate. */
+    bool sees_others = evd_authority_has(call->membership, EVD_CAN_ADMINISTER);
+    for (size_t i = 0; i < totals->reviewers.count; i++) {
+        struct evd_reviewer_progress row = totals->reviewers.items[i];
+        bool has_work = row.included + row.excluded + row.incomplete + row.completed + row.needs_updating > 0;
+        if (has_work && (sees_others || evd_uuid_equal(row.reviewer, call->caller)))
+            view.reviewers.items[view.reviewers.count++] = row;
+    }
+    evd_call_receipt(call, &evd_type_stage_progress, &view);
+}
+
+const struct evd_command evd_command_get_progress = {
+    EVD_VIEW("GetProgress", "/v1/projects/{project}/stages/{stage}/progress", EVD_CAN_READ),
+    .consistency = "projection",
+    .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES,
+    .answer = &evd_type_stage_progress,
+    .read = progress_read,
+    .refuse = evd_view_refuse_missing,
+    .derive = progress_derive,
+};

@@ -1,0 +1,229 @@
+/* Gold snapshots, and the queues of tasks, requested reviews and queries. */
+#include "commands/gold/views.h"
+
+#include "evidenced/domain/study.h"
+#include "evidenced/workflow/answers.h"
+
+static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};
+static const struct evd_parameter status_parameter = {
+    .name = "queryState",
+    .kind = EVD_PARAMETER_CHOICE,
+    .values = (const char *const[]){"open", "accepted", "rejected", "addressed", NULL}};
+
+struct evd_task_view *evd_task_show(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    const struct evd_gold_task *task = evd_task_find(study, form);
+    struct evd_task_view view = {.study = study->base.id,
+                                 .form = form,
+                                 .title = study->title,
+                                 .state = evd_name_of(evd_task_state_of(study, form)),
+                                 .generation = task->generation,
+                                 .claim = task->claim,
+                                 .assignment =
+                                     evd_assignment_is_live(task->assignment, call->now_ms) ? task->assignment : NULL,
+                                 .gold = task->gold,
+                                 .saved = task->saved,
+                                 .open_queries = (int64_t)task->queries.count,
+                                 .review_requested = task->review != NULL};
+    return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
+}
+
+static struct evd_gold_answer show_answer(const struct evd_annotation_revision *revision) {
+    return (struct evd_gold_answer){.question = revision->question,
+                                    .path = {revision->path.items, revision->path.count},
+                                    .value = revision->value,
+                                    .notes = revision->notes,
+                                    .revision = revision->base.id,
+                                    .origin = revision->origin};
+}
+
+/* The raiser is left out: a reviewer who defends a value would reveal which candidate is theirs. */
+struct evd_query_view *evd_query_show(struct evd_call *call, const struct evd_gold_query *query,
+                                      const struct evd_annotation_revision *target) {
+    struct evd_gold_answer answer = show_answer(target);
+    struct evd_query_view view = {.id = query->base.id,
+                                  .study = query->study,
+                                  .target = evd_arena_copy(evd_call_arena(call), &answer, sizeof answer),
+                                  .state = query->state,
+                                  .message = query->message,
+                                  .generation = query->generation,
+                                  .claim = query->claim,
+                                  .reply = query->reply};
+    return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
+}
+
+struct evd_outcome evd_gold_refuse_reader(const struct evd_call *call, const struct evd_study *study) {
+    if (!evd_study_is_there(study) || evd_uuid_is_nil(evd_task_find(study, call->ids.form)->gold))
+        return evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_gold_is_visible(study, call->ids.form, call->membership)) return evd_ok();
+    return evd_refused(EVD_REASON_PERMISSION,
+                       EVD_TEXT("Your role shows gold only after you complete this study's form."));
+}
+
+struct gold {
+    const struct evd_study *study;
+    const struct evd_gold_snapshot *snapshot;
+    const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
+    struct evd_answers answers;
+};
+
+static void gold_read(struct evd_call *call) {
+    struct gold *state = EVD_CALL_STATE(call, gold);
+    EVD_WANT(call, STUDY, call->ids.study, &state->study);
+    evd_reader_fetch(call);
+    if (evd_gold_refuse_reader(call, state->study).code != EVD_OK) return;
+    const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
+    evd_uuid id = evd_call_argument(call, &snapshot_parameter).id;
+    if (evd_uuid_is_nil(id)) id = task->gold;
+    EVD_WANT(call, GOLD_SNAPSHOT, id, &state->snapshot);
+    EVD_WANT(call, PIN_MAP, id, &state->answers.map);
+    for (size_t i = 0; i < task->queries.count; i++)
+        EVD_WANT(call, GOLD_QUERY, task->queries.items[i], &state->queries[i]);
+    evd_reader_fetch(call);
+    evd_answers_read(call, &state->answers);
+}
+
+static struct evd_outcome gold_refuse(struct evd_call *call) {
+    const struct gold *state = call->state;
+    struct evd_outcome outcome = evd_gold_refuse_reader(call, state->study);
+    if (outcome.code != EVD_OK) return outcome;
+    if (state->snapshot == NULL || !evd_uuid_equal(state->snapshot->study, call->ids.study) ||
+        !evd_uuid_equal(state->snapshot->form, call->ids.form))
+        return evd_outcome_of(EVD_NOT_FOUND);
+    return evd_outcome_of(state->answers.map != NULL && evd_answers_are_whole(&state->answers) ? EVD_OK
+                                                                                               : EVD_STORE_IS_CORRUPT);
+}
+
+static void gold_derive(struct evd_call *call) {
+    const struct gold *state = call->state;
+    const struct evd_gold_snapshot *snapshot = state->snapshot;
+    const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
+    struct evd_gold_view view = {.id = snapshot->base.id,
+                                 .previous = snapshot->previous,
+                                 .form_version = snapshot->form_version,
+                                 .published_by = snapshot->published_by,
+                                 .published_at = snapshot->published_at,
+                                 .completed_anyway = snapshot->completed_anyway,
+                                 .open_queries = (int64_t)task->queries.count,
+                                 .outdated = !evd_uuid_equal(task->gold, snapshot->base.id) ||
+                                             evd_task_state_of(state->study, call->ids.form) != EVD_TASK_RECONCILED};
+    view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->answers.pins.count);
+    for (size_t i = 0; i < state->answers.pins.count; i++) {
+        struct evd_gold_answer answer = show_answer(state->answers.revisions[i]);
+        for (size_t at = 0; at < task->queries.count; at++)
+            answer.queried |= state->queries[at] != NULL &&
+                              evd_uuid_equal(state->queries[at]->head, state->answers.revisions[i]->head);
+        view.answers.items[view.answers.count++] = answer;
+    }
+    evd_call_receipt(call, &evd_type_gold_view, &view);
+}
+
+const struct evd_command evd_command_get_gold = {
+    EVD_VIEW("GetGold", EVD_TASK_PATH "/gold", EVD_CAN_READ),
+    .query = EVD_QUERY(&snapshot_parameter),
+    .answer = &evd_type_gold_view,
+    .read = gold_read,
+    .refuse = gold_refuse,
+    .derive = gold_derive,
+};
+
+/* Queues. */
+
+struct queue {
+    const struct evd_form *form;
+    const struct evd_list_view *list;
+    struct evd_page_scan page;
+    const void *details[EVD_LIMIT_PAGE]; /* the study of each task entry, or the target of each query */
+};
+
+static const void *detail(const struct evd_call *call, size_t at) {
+    return ((const struct queue *)call->state)->details[at];
+}
+
+static void show_task(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    *(struct evd_task_view *)ret_item =
+        *evd_task_show(call, detail(call, at), ((const struct evd_task_entry *)record)->form);
+}
+
+static void show_review(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    const struct evd_study *study = detail(call, at);
+    struct evd_requested_review_view *view = ret_item;
+    *view = (struct evd_requested_review_view){
+        .study = study->base.id, .form = ((const struct evd_task_entry *)record)->form, .title = study->title};
+    const struct evd_requested_review *review = evd_task_find(study, view->form)->review;
+    if (review != NULL) view->message = review->message;
+}
+
+static void show_query(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    *(struct evd_query_view *)ret_item = *evd_query_show(call, (const struct evd_gold_query *)record, detail(call, at));
+}
+
+static const struct evd_list_view tasks = {EVD_INDEX_open_tasks, 1, false, &evd_type_task_page, show_task};
+static const struct evd_list_view own_tasks = {EVD_INDEX_tasks_of_owner, 1, false, &evd_type_task_page, show_task};
+static const struct evd_list_view reviews = {EVD_INDEX_requested_reviews, 1, false, &evd_type_requested_review_page,
+                                             show_review};
+static const struct evd_list_view queries = {EVD_INDEX_gold_queries, 2, false, &evd_type_query_page, show_query};
+static const struct evd_list_view own_queries = {EVD_INDEX_queries_of_raiser, 3, false, &evd_type_query_page,
+                                                 show_query};
+
+static bool names_form(const struct evd_call *call) {
+    return strstr(call->command->path, "{form}") != NULL;
+}
+
+static const struct evd_list_view *list_of(const struct evd_call *call) {
+    if (call->command->answer == queries.answer) return &queries;
+    if (call->command->answer == reviews.answer) return &reviews;
+    return names_form(call) ? &tasks : &own_tasks;
+}
+
+static struct evd_outcome queue_refuse(struct evd_call *call) {
+    const struct queue *state = call->state;
+    if (names_form(call) && state->form == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    for (size_t i = 0; i < state->page.count; i++)
+        if (state->details[i] == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    return evd_list_check(call, state->list);
+}
+
+/* The index depends on the caller's role, so the cursor is checked only after the membership is read. */
+static void queue_read(struct evd_call *call) {
+    struct queue *state = EVD_CALL_STATE(call, queue);
+    struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = names_form(call) ? call->ids.form : call->caller},
+                                {.kind = EVD_VALUE_TEXT},
+                                {.kind = EVD_VALUE_UUID, .uuid = call->caller}};
+    EVD_WANT(call, FORM, call->ids.form, &state->form);
+    evd_reader_fetch(call);
+    state->list = list_of(call);
+    bool of_queries = state->list == &queries;
+    if (of_queries)
+        equal[1].text = evd_text_from(status_parameter.values[evd_call_argument(call, &status_parameter).number]);
+    if (of_queries && !evd_authority_has(call->membership, EVD_CAN_RESOLVE_QUERIES)) state->list = &own_queries;
+    if (evd_list_check(call, state->list).code != EVD_OK) return;
+    evd_list_read(call, state->list, equal, 0, &state->page);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const void *record = state->page.records[i];
+        if (of_queries)
+            EVD_WANT(call, ANNOTATION_REVISION, ((const struct evd_gold_query *)record)->revision, &state->details[i]);
+        else
+            EVD_WANT(call, STUDY, ((const struct evd_task_entry *)record)->study, &state->details[i]);
+    }
+}
+
+static void queue_derive(struct evd_call *call) {
+    const struct queue *state = call->state;
+    evd_list_answer(call, state->list, &state->page);
+}
+
+#define QUEUE(page_type)                                                                                               \
+    .answer = &evd_type_##page_type, .read = queue_read, .refuse = queue_refuse, .derive = queue_derive
+
+const struct evd_command evd_command_list_tasks = {EVD_VIEW("ListTasks", EVD_TASKS_PATH "/tasks", EVD_CAN_SEE_OTHERS),
+                                                   .consistency = "projection", QUEUE(task_page),
+                                                   .query = EVD_QUERY_PAGE};
+const struct evd_command evd_command_list_own_tasks = {
+    EVD_VIEW("ListOwnTasks", "/v1/projects/{project}/tasks", EVD_CAN_SEE_OTHERS), .consistency = "projection",
+    QUEUE(task_page), .query = EVD_QUERY_PAGE};
+const struct evd_command evd_command_list_requested_reviews = {
+    EVD_VIEW("ListRequestedReviews", "/v1/projects/{project}/requested-reviews", EVD_CAN_EXTRACT),
+    QUEUE(requested_review_page), .query = EVD_QUERY_PAGE};
+const struct evd_command evd_command_list_queries = {EVD_VIEW("ListQueries", EVD_TASKS_PATH "/queries", EVD_CAN_READ),
+                                                     QUEUE(query_page),
+                                                     .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &status_parameter)};

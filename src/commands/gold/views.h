@@ -1,0 +1,29 @@
+/* Reads and views that reconciliation's commands share with its GET routes. The read functions fetch. */
+#ifndef EVIDENCED_SRC_COMMANDS_GOLD_VIEWS_H
+#define EVIDENCED_SRC_COMMANDS_GOLD_VIEWS_H
+
+#include "commands/support.h"
+#include "evidenced/domain/comparison.h"
+#include "evidenced/domain/task.h"
+#include "evidenced/runtime/reader.h"
+#include "evidenced/workflow/tasks.h"
+
+#define EVD_TASKS_PATH "/v1/projects/{project}/forms/{form}"
+#define EVD_TASK_PATH  "/v1/projects/{project}/studies/{study}/forms/{form}"
+
+evd_uuid evd_input_etag(struct evd_uuids inputs);
+
+/** The key of the caller's draft of the task that the path names. */
+evd_uuid evd_reconciliation_draft_id(const struct evd_call *call);
+
+/** The key of the copy of the caller's last refused autosave, or else of their last refused Save or Complete. */
+evd_uuid evd_refused_resolution_id(const struct evd_call *call, bool of_autosave);
+
+/** Refused unless the caller may read the gold of the path's form on this study; NotFound when there is none. */
+struct evd_outcome evd_gold_refuse_reader(const struct evd_call *call, const struct evd_study *study);
+
+struct evd_task_view *evd_task_show(struct evd_call *call, const struct evd_study *study, evd_uuid form);
+struct evd_query_view *evd_query_show(struct evd_call *call, const struct evd_gold_query *query,
+                                      const struct evd_annotation_revision *target);
+
+#endif

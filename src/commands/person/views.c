@@ -1,0 +1,58 @@
+#include "commands/person/views.h"
+
+#include "commands/support.h"
+#include "evidenced/domain/invitation.h"
+#include "evidenced/records/keys.h"
+
+struct evd_invitation_view evd_invitation_view_of(const struct evd_invitation *invitation,
+                                                  const struct evd_membership *inviter, int64_t now_ms) {
+    return (struct evd_invitation_view){.id = invitation->base.id,
+                                        .roles = invitation->roles,
+                                        .state = evd_name_of(evd_invitation_state_of(invitation, inviter, now_ms)),
+                                        .created_by = invitation->created_by,
+                                        .created_at = invitation->created_at,
+                                        .expires_at = invitation->expires_at,
+                                        .accepted_by = invitation->accepted_by};
+}
+
+struct list_invitations {
+    struct evd_page_scan page;
+    const struct evd_membership *inviters[EVD_LIMIT_PAGE];
+};
+
+static void show(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    const struct list_invitations *state = call->state;
+    *(struct evd_invitation_view *)ret_item =
+        evd_invitation_view_of((const struct evd_invitation *)record, state->inviters[at], call->now_ms);
+}
+
+static const struct evd_list_view invitations = {
+    .index = EVD_INDEX_invitations, .descending = true, .answer = &evd_type_invitation_page, .show = show};
+
+static struct evd_outcome list_parse(struct evd_call *call) {
+    return evd_list_check(call, &invitations);
+}
+
+static void list_read(struct evd_call *call) {
+    struct list_invitations *state = EVD_CALL_STATE(call, list_invitations);
+    evd_reader_fetch(call);
+    evd_list_read(call, &invitations, NULL, 0, &state->page);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_invitation *invitation = (const struct evd_invitation *)state->page.records[i];
+        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, invitation->created_by), &state->inviters[i]);
+    }
+}
+
+static void list_derive(struct evd_call *call) {
+    evd_list_answer(call, &invitations, call->state);
+}
+
+const struct evd_command evd_command_list_invitations = {
+    EVD_VIEW("ListInvitations", "/v1/projects/{project}/invitations", EVD_CAN_ADMINISTER),
+    .operator_may = true,
+    .answer = &evd_type_invitation_page,
+    .query = EVD_QUERY_PAGE,
+    .parse = list_parse,
+    .read = list_read,
+    .derive = list_derive,
+};

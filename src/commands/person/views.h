@@ -1,0 +1,10 @@
+#ifndef EVIDENCED_SRC_COMMANDS_PERSON_VIEWS_H
+#define EVIDENCED_SRC_COMMANDS_PERSON_VIEWS_H
+
+#include "commands/support.h"
+
+/** Borrows the invitation's roles. `inviter` as in domain/invitation.h. */
+struct evd_invitation_view evd_invitation_view_of(const struct evd_invitation *invitation,
+                                                  const struct evd_membership *inviter, int64_t now_ms);
+
+#endif

@@ -1,0 +1,79 @@
+/* Agreement between the independent votes of a screening profile. */
+#include "commands/report/agreement.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/records/list.h"
+
+_Static_assert(EVD_AGREEMENT_PAGE *EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_READ_KEYS, "a page's votes fit one get");
+
+static const struct evd_text table_name = EVD_TEXT_INIT("votes");
+
+static const struct evd_decision *read_previous(struct evd_call *call, const struct evd_decision *vote) {
+    const struct evd_decision *previous;
+    EVD_WANT(call, DECISION, vote->previous, &previous);
+    evd_reader_fetch(call);
+    return previous;
+}
+
+static void count_study(struct evd_call *call, const struct evd_profile *profile,
+                        const struct evd_decision *const *votes, size_t vote_count) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct {
+        struct evd_submission *items;
+        size_t count;
+    } history = {0};
+    for (size_t i = 0; i < vote_count; i++)
+        for (const struct evd_decision *vote = votes[i]; vote != NULL && vote->profile_seq >= profile->counted_from_seq;
+             vote = read_previous(call, vote)) {
+            struct evd_submission submission = {vote->author, vote->base.stamp, vote};
+            if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
+        }
+    if (history.count == 0) return;
+    size_t count = evd_submissions_select(history.items, history.count, profile->agreement->reviewers);
+    struct evd_rating *ratings = EVD_NEW_ARRAY(arena, struct evd_rating, count);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_decision *vote = history.items[i].record;
+        struct evd_text verdict = evd_name_text(&evd_names_verdict, vote->verdict);
+        ratings[i] = (struct evd_rating){vote->author, evd_uuid_derive("verdict", &verdict, 1), verdict};
+    }
+    evd_rating_table_add(&evd_agreement_table(call, table_name)->ratings, ratings, count);
+}
+
+struct votes {
+    const struct evd_profile *profile;
+    const struct evd_decision **current[EVD_AGREEMENT_PAGE];
+};
+
+static void votes_read(struct evd_call *call) {
+    struct votes *state = EVD_CALL_STATE(call, votes);
+    const struct evd_study *const *studies;
+    EVD_WANT(call, PROFILE, call->ids.profile, &state->profile);
+    evd_reader_fetch(call);
+    if (state->profile == NULL) return;
+    size_t count = evd_agreement_page(call, &studies);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_profile_summary *entry = evd_screening_find(studies[i], call->ids.profile);
+        state->current[i] = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, entry->votes.count);
+        for (size_t at = 0; at < entry->votes.count; at++)
+            EVD_WANT(call, DECISION, entry->votes.items[at].decision, &state->current[i][at]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        count_study(call, state->profile, state->current[i],
+                    evd_screening_find(studies[i], call->ids.profile)->votes.count);
+        evd_agreement_pass(call, studies[i]);
+    }
+}
+
+static void votes_derive(struct evd_call *call) {
+    if (evd_agreement_continues(call)) return;
+    struct evd_agreement_view view = evd_agreement_show(call, table_name);
+    evd_call_receipt(call, &evd_type_agreement_view, &view);
+}
+
+const struct evd_command evd_command_get_profile_agreement = {
+    EVD_VIEW("GetProfileAgreement", "/v1/projects/{project}/profiles/{profile}/agreement", EVD_CAN_EXPORT),
+    .answer = &evd_type_agreement_view,
+    .read = votes_read,
+    .refuse = evd_view_refuse_missing,
+    .derive = votes_derive,
+};

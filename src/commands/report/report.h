@@ -1,0 +1,33 @@
+/* Reads and keys that the PRISMA views share with commands. */
+#ifndef EVIDENCED_SRC_COMMANDS_REPORT_REPORT_H
+#define EVIDENCED_SRC_COMMANDS_REPORT_REPORT_H
+
+#include "commands/support.h"
+#include "evidenced/domain/flow.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/runtime/reader.h"
+#include "evidenced/workflow/flow_report.h"
+
+#define EVD_FLOW_PATH          "/v1/projects/{project}/prisma"
+#define EVD_IMPORT_SOURCE_PATH "/v1/projects/{project}/imports/{operation}/source"
+#define EVD_FLOW_PARAMETERS    &evd_parameter_screening, &evd_parameter_eligibility
+
+extern const struct evd_parameter evd_parameter_screening, evd_parameter_eligibility;
+
+/** A read hook that counts the whole project in the attempt's snapshot, and the refuse hook that goes with it. */
+void evd_flow_read(struct evd_call *call);
+struct evd_outcome evd_flow_refuse(struct evd_call *call);
+
+static inline evd_uuid evd_step_correction_id(const struct evd_call *call, evd_uuid step) {
+    return evd_made_id("stepCorrection", call->ids.project, step, 0);
+}
+
+struct evd_import_source_reads {
+    const struct evd_operation *import; /* NULL: the path names no import */
+    struct evd_import_source source;    /* with the defaults filled in; version 0 if none is stored */
+};
+
+/** A read hook that leaves the above as the call's state. */
+void evd_import_source_read(struct evd_call *call);
+
+#endif

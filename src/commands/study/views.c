@@ -1,0 +1,239 @@
+/*
+ * Studies: bibliographic fields, and for each form the counts and the caller's own entry. What other reviewers did is
+ * shown only to who may see it.
+ */
+#include "commands/support.h"
+#include "evidenced/domain/draft.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/review.h"
+#include "evidenced/workflow/study_update.h"
+
+/* The definitions of a study's summary entries, in the same order. */
+struct definitions {
+    const struct evd_form **forms;
+    const struct evd_profile **profiles;
+};
+
+static struct definitions definitions_want(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_form **forms = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form *, summary->forms.count);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        EVD_WANT(call, FORM, summary->forms.items[i].form, &forms[i]);
+    return (struct definitions){forms, evd_screening_profiles_want(call, study)};
+}
+
+static struct evd_member_entry_view entry_of(const struct evd_summary_member *member) {
+    return (struct evd_member_entry_view){.reviewer = member->reviewer,
+                                          .state = member->state,
+                                          .standing = member->standing,
+                                          .version_seq = member->version_seq,
+                                          .admitted_under = member->admitted_under};
+}
+
+static void show_members(struct evd_call *call, const struct evd_form_summary *entry,
+                         struct evd_form_entry_view *view) {
+    bool all = evd_view_sees_others(call);
+    struct evd_member_entry_view *entries =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_member_entry_view, entry->members.count);
+    for (size_t i = 0; i < entry->members.count; i++) {
+        entries[i] = entry_of(&entry->members.items[i]);
+        if (evd_uuid_equal(entries[i].reviewer, call->caller)) view->own = &entries[i];
+    }
+    if (!all) return;
+    view->members.items = entries;
+    view->members.count = entry->members.count;
+}
+
+static struct evd_form_entry_view form_view_of(struct evd_call *call, const struct evd_form_summary *entry,
+                                               const struct evd_form *form) {
+    struct evd_form_entry_view view = {.form = entry->form,
+                                       .evaluated_under = entry->evaluated_under,
+                                       .places = entry->places,
+                                       .saved_incomplete = entry->saved_incomplete,
+                                       .completed = entry->completed,
+                                       .qualifying = entry->qualifying,
+                                       .updating = form != NULL && !evd_summary_is_current(entry, form),
+                                       .ready = entry->ready};
+    show_members(call, entry, &view);
+    return view;
+}
+
+static struct evd_study_view view_of(struct evd_call *call, const struct evd_study *study,
+                                     struct definitions definitions) {
+    struct evd_study_view view = {.id = study->base.id,
+                                  .version = study->base.version,
+                                  .stamp = study->base.stamp,
+                                  .title = study->title,
+                                  .abstract = study->abstract,
+                                  .authors = study->authors,
+                                  .year = study->year,
+                                  .journal = study->journal,
+                                  .custom_id = study->custom_id,
+                                  .doi = study->doi,
+                                  .pmid = study->pmid,
+                                  .open_alex_id = study->open_alex_id,
+                                  .url = study->url,
+                                  .pdf_relative_path = study->pdf_relative_path,
+                                  .retrieval = study->retrieval,
+                                  .volume = study->volume,
+                                  .issue = study->issue,
+                                  .pages = study->pages,
+                                  .keywords = study->keywords,
+                                  .metadata_version = study->metadata_seq};
+    view.aliases = study->aliases;
+    if (study->removed != NULL) {
+        const struct evd_removal_view removal = {
+            .at = study->removed->at, .merged_into = study->removed->merged_into, .reason = study->removed->reason};
+        view.removed = evd_arena_copy(evd_call_arena(call), &removal, sizeof removal);
+    }
+    view.labels.items = study->labels.items;
+    view.labels.count = study->labels.count;
+    view.bulk_lock = study->bulk_lock;
+    if (evd_view_sees_others(call)) {
+        view.external_decisions.items = study->external_decisions.items;
+        view.external_decisions.count = study->external_decisions.count;
+    }
+    if (study->summary == NULL) return view;
+    view.presence = evd_presence_of(call, study);
+    view.screening.items = evd_screening_entries_of(call, study, definitions.profiles);
+    view.screening.count = study->summary->profiles.count;
+    view.forms.count = study->summary->forms.count;
+    view.forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, view.forms.count);
+    for (size_t i = 0; i < view.forms.count; i++)
+        view.forms.items[i] = form_view_of(call, &study->summary->forms.items[i], definitions.forms[i]);
+    return view;
+}
+
+struct get_study {
+    const struct evd_study *study;
+    struct definitions definitions;
+};
+
+static void get_read(struct evd_call *call) {
+    struct get_study *state = EVD_CALL_STATE(call, get_study);
+    EVD_WANT(call, STUDY, call->ids.study, &state->study);
+    evd_reader_fetch(call);
+    if (!evd_study_exists(state->study)) state->study = NULL;
+    if (state->study != NULL) state->definitions = definitions_want(call, state->study);
+}
+
+static void get_derive(struct evd_call *call) {
+    const struct get_study *state = call->state;
+    struct evd_study_view view = view_of(call, state->study, state->definitions);
+    evd_call_receipt(call, &evd_type_study_view, &view);
+}
+
+const struct evd_command evd_command_get_study = {
+    EVD_VIEW("GetStudy", "/v1/projects/{project}/studies/{study}", EVD_CAN_READ),
+    .consistency = "projection",
+    .answer = &evd_type_study_view,
+    .read = get_read,
+    .refuse = evd_view_refuse_missing,
+    .derive = get_derive,
+};
+
+/*
+ * Studies, by their random key, which never changes; with `stage` and `state`, those of that state in the stage's pool.
+ * A filtered page examines a bounded number of studies, so it may hold fewer than `limit` and still have a next.
+ */
+struct list_studies {
+    struct evd_page_scan page;
+    const struct evd_stage_rules *rules;
+    const struct evd_session_draft **drafts; /* the caller's on the stage's form, by study */
+    struct definitions *definitions;         /* by study */
+};
+
+static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies, .answer = &evd_type_study_page};
+
+static struct evd_outcome bad_parameter(const char *name, struct evd_call *call, const char *why) {
+    return (struct evd_outcome){.code = EVD_MALFORMED,
+                                .detail = evd_text_print(call->arena, "`%s` %s.", name, why),
+                                .members = evd_text_print(call->arena, "\"parameter\":\"%s\"", name)};
+}
+
+static struct evd_outcome list_parse(struct evd_call *call) {
+    bool by_stage = !evd_uuid_is_nil(call->page.stage), by_state = call->page.state.bytes != NULL;
+    if (by_stage != by_state) return bad_parameter("state", call, "must be used together with `stage`");
+    if (by_state && evd_names_find(&evd_names_pool_state, call->page.state) == 0)
+        return bad_parameter("state", call, "must be untouched, inProgress or ready");
+    return evd_list_check(call, &by_random_key);
+}
+
+static void list_read(struct evd_call *call) {
+    struct list_studies *state = EVD_CALL_STATE(call, list_studies);
+    bool filtered = call->page.state.bytes != NULL;
+    evd_reader_fetch(call);
+    evd_list_read(call, &by_random_key, NULL, filtered ? EVD_LIMIT_PAGE : 0, &state->page);
+    state->definitions = EVD_NEW_ARRAY(evd_call_arena(call), struct definitions, state->page.count);
+    for (size_t i = 0; i < state->page.count; i++)
+        state->definitions[i] = definitions_want(call, (const struct evd_study *)state->page.records[i]);
+    if (filtered) state->rules = evd_workflow_stage(evd_workflow_read(call), call->page.stage);
+    if (state->rules == NULL) return;
+    state->drafts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, state->page.count);
+    for (size_t i = 0; state->rules->form != NULL && i < state->page.count; i++) {
+        evd_uuid study = state->page.records[i]->id, form = state->rules->form->base.id;
+        EVD_WANT(call, SESSION_DRAFT, evd_form_session_id(call->ids.project, study, form, call->caller),
+                 &state->drafts[i]);
+    }
+}
+
+static struct evd_outcome list_refuse(struct evd_call *call) {
+    const struct list_studies *state = call->state;
+    return evd_outcome_of(call->page.state.bytes != NULL && state->rules == NULL ? EVD_NOT_FOUND : EVD_OK);
+}
+
+static const struct evd_study *study_at(const struct evd_page_scan *page, size_t at) {
+    return (const struct evd_study *)page->records[at];
+}
+
+/* None for a study outside the stage's pool. */
+static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
+    const struct list_studies *state = call->state;
+    const struct evd_stage_rules *rules = state->rules;
+    const struct evd_study *study = study_at(&state->page, at);
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_form_summary *form = evd_summary_find(summary, rules->settings->form);
+    const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
+    int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
+    if (!evd_stage_holds(rules, study, evd_call_arena(call))) return EVD_NONE_OF_pool_state;
+    if (result == EVD_SCREENING_EXCLUDED || (result == EVD_SCREENING_INCLUDED && rules->form == NULL))
+        return EVD_POOL_READY;
+    if (form != NULL && form->ready && (rules->profile == NULL || result == EVD_SCREENING_INCLUDED))
+        return EVD_POOL_READY;
+    bool begun = evd_screening_find(study, rules->settings->profile)->votes.count > 0 ||
+                 (form != NULL && form->places > 0) ||
+                 (state->drafts[at] != NULL && evd_draft_places(state->drafts[at]->content) > 0);
+    for (size_t i = 0; i < summary->claims.count; i++)
+        begun |= evd_uuid_equal(summary->claims.items[i].route_stage, call->page.stage);
+    return begun ? EVD_POOL_IN_PROGRESS : EVD_POOL_UNTOUCHED;
+}
+
+static void list_derive(struct evd_call *call) {
+    struct list_studies *state = call->state;
+    struct evd_page_scan *page = &state->page;
+    struct evd_study_view *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study_view, page->count);
+    int wanted = evd_names_find(&evd_names_pool_state, call->page.state);
+    size_t shown = 0, examined = 0;
+    while (examined < page->count && shown < call->page.limit) {
+        const struct evd_study *study = study_at(page, examined++);
+        if (wanted == 0 || pool_state_of(call, examined - 1) == (enum evd_pool_state)wanted)
+            items[shown++] = view_of(call, study, state->definitions[examined - 1]);
+    }
+    page->more |= examined < page->count;
+    page->count = examined;
+    evd_view_page(call, &evd_type_study_page, items, shown, evd_list_next(call, &by_random_key, page));
+}
+
+const struct evd_command evd_command_list_studies = {
+    EVD_VIEW("ListStudies", "/v1/projects/{project}/studies", EVD_CAN_READ),
+    .consistency = "projection",
+    .answer = &evd_type_study_page,
+    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &evd_parameter_stage, &evd_parameter_state),
+    .parse = list_parse,
+    .read = list_read,
+    .refuse = list_refuse,
+    .derive = list_derive,
+};

@@ -1,0 +1,202 @@
+/* review.zip: every data set of a project at one cut, then the people and a manifest with the digests of what was sent.
+ */
+#include "evidenced/records/json.h"
+#include "evidenced/workflow/discontinuity.h"
+#include "export/coverage.h"
+#include "export/export.h"
+#include "export/zip.h"
+
+struct data_set {
+    const char *name;
+    const struct evd_export_source *source;
+    const char *data_class;
+    bool is_gold;
+};
+
+struct evd_export_archive {
+    struct evd_zip *zip;
+    struct evd_export_part *parts;
+    struct evd_archive_file *files; /* parallel to `parts` */
+    size_t count, begun;
+    struct evd_sha256_running digest;
+    struct evd_archive_manifest manifest;
+};
+
+/* people.csv */
+
+struct people {
+    const struct evd_membership *const *members; /* former ones too */
+    const struct evd_person **persons;
+    size_t count;
+};
+
+static void people_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct people *people = EVD_CALL_STATE(call, people);
+    (void)stream;
+    people->count = evd_export_scan_all(call, EVD_INDEX_memberships, &people->members);
+    people->persons = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, people->count);
+    for (size_t i = 0; i < people->count; i++) {
+        EVD_WANT(call, PERSON, people->members[i]->investigator, &people->persons[i]);
+        if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
+    }
+}
+
+static bool people_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct people *people = call->state;
+    struct evd_archive_manifest *manifest = &stream->archive->manifest;
+    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
+    stream->part.has_names = evd_call_argument(call, &evd_parameter_names).number != 0;
+    stream->part.records = (int64_t)people->count;
+    manifest->erasures.items = EVD_NEW_ARRAY(call->arena, struct evd_archive_erasure, people->count);
+    evd_sheet_start(&stream->sheet, out);
+    evd_export_reviewer_header(&writer, &stream->part);
+    evd_sheet_header(&writer, "alias,roles");
+    evd_sheet_end_row(&writer);
+    for (size_t i = 0; i < people->count; i++) {
+        const struct evd_membership *member = people->members[i];
+        const struct evd_person *person = people->persons[i];
+        char key[EVD_UUID_TEXT_BYTES + 1];
+        evd_uuid_format(member->base.id, key); /* a hash of the project and the person, so the alias never changes */
+        evd_export_reviewer_cells(&writer, &stream->part, member->investigator, person);
+        evd_sheet_text(&writer, evd_text_print(out->arena, "R-%.8s", key));
+        evd_sheet_list(&writer, member->roles);
+        evd_sheet_end_row(&writer);
+        if (person != NULL && person->erased_at != 0)
+            manifest->erasures.items[manifest->erasures.count++] =
+                (struct evd_archive_erasure){.reviewer = member->investigator, .erased_at = person->erased_at};
+    }
+    return false;
+}
+
+static const struct evd_export_source people_source = {.read = people_read, .write = people_write};
+
+/* manifest.json */
+
+static void manifest_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct evd_archive_manifest *manifest = EVD_CALL_STATE(call, evd_archive_manifest);
+    *manifest = stream->archive->manifest;
+    struct evd_coverage_gaps gaps = evd_coverage_gaps_read(call);
+    manifest->gaps.items = gaps.items;
+    manifest->gaps.count = gaps.count;
+    struct evd_discontinuities restores = evd_discontinuities_read(call);
+    manifest->restores.items = restores.items;
+    manifest->restores.count = restores.count;
+    for (size_t i = 0; i < restores.count; i++)
+        manifest->is_in_lost_period |= evd_stamp_ms(restores.items[i].last_stamp) < evd_stamp_ms(call->cut.stamp) &&
+                                       call->cut.stamp < restores.items[i].lost_until;
+}
+
+static bool manifest_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    struct evd_archive_manifest *manifest = call->state;
+    manifest->project = call->ids.project;
+    manifest->cut = evd_cut_describe(call);
+    manifest->files.items = stream->archive->files;
+    manifest->files.count = stream->archive->count - 1;
+    evd_json_write(&evd_type_archive_manifest, manifest, out);
+    evd_buffer_add_byte(out, '\n');
+    return false;
+}
+
+static const struct evd_export_source manifest_source = {.read = manifest_read, .write = manifest_write};
+
+/* The list of files. */
+
+static const struct data_set form_sets[] = {
+    {"columns.csv", &evd_source_columns, "versioned", false},
+    {"answers.csv", &evd_source_answers, "versioned", false},
+    {"answers-long.csv", &evd_source_answers_long, "versioned", false},
+    {"series.csv", &evd_source_series, "versioned", false},
+    {"gold.csv", &evd_source_answers, "versioned", true},
+    {"gold-long.csv", &evd_source_answers_long, "versioned", true},
+    {"gold-series.csv", &evd_source_series, "versioned", true},
+};
+
+static const struct data_set project_sets[] = {
+    {"studies.csv", &evd_source_studies, "versioned", false},
+    {"decisions.csv", &evd_source_decisions, "versioned", false},
+    {"outcomes.csv", &evd_source_outcomes, "versioned", false},
+    {"screening.csv", &evd_source_screening, "versioned", false},
+    {"references.csv", &evd_source_references, "currentOnly", false},
+    {"people.csv", &people_source, "currentOnly", false},
+    {"manifest.json", &manifest_source, "currentOnly", false},
+};
+
+enum { FORM_SETS = sizeof form_sets / sizeof *form_sets, PROJECT_SETS = sizeof project_sets / sizeof *project_sets };
+
+struct plan {
+    const struct evd_project *project;
+    const struct evd_form **forms;
+    const struct evd_profile **profiles;
+    size_t form_count, profile_count;
+};
+
+static void plan_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct plan *plan = EVD_CALL_STATE(call, plan);
+    (void)stream;
+    plan->form_count = evd_cut_forms(call, &plan->forms);
+    plan->profile_count = evd_cut_profiles(call, &plan->profiles);
+    EVD_WANT(call, PROJECT, call->ids.project, &plan->project);
+}
+
+static void add_file(struct evd_export_archive *archive, const struct data_set *set, evd_uuid form,
+                     struct evd_text name) {
+    archive->parts[archive->count] =
+        (struct evd_export_part){.source = set->source, .form = form, .is_gold = set->is_gold};
+    archive->files[archive->count++] =
+        (struct evd_archive_file){.name = name, .data_class = evd_text_from(set->data_class)};
+}
+
+static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct plan *plan = call->state;
+    struct evd_arena *arena = call->arena;
+    struct evd_export_archive *archive = stream->archive = EVD_NEW(arena, struct evd_export_archive);
+    struct evd_archive_definition *forms = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->form_count);
+    struct evd_archive_definition *profiles = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->profile_count);
+    size_t count = plan->form_count * FORM_SETS + PROJECT_SETS;
+    (void)out;
+    archive->zip = evd_zip_new(arena);
+    archive->parts = EVD_NEW_ARRAY(arena, struct evd_export_part, count);
+    archive->files = EVD_NEW_ARRAY(arena, struct evd_archive_file, count);
+    archive->manifest =
+        (struct evd_archive_manifest){.forms = {forms, plan->form_count}, .profiles = {profiles, plan->profile_count}};
+    if (plan->project != NULL) archive->manifest.project_name = evd_text_copy(arena, plan->project->name);
+    for (size_t i = 0; i < plan->profile_count; i++)
+        profiles[i] = (struct evd_archive_definition){.id = plan->profiles[i]->base.id,
+                                                      .name = evd_text_copy(arena, plan->profiles[i]->name)};
+    for (size_t i = 0; i < plan->form_count; i++) {
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        forms[i] = (struct evd_archive_definition){.id = plan->forms[i]->base.id,
+                                                   .name = evd_text_copy(arena, plan->forms[i]->name)};
+        evd_uuid_format(forms[i].id, id);
+        for (size_t at = 0; at < FORM_SETS; at++)
+            add_file(archive, &form_sets[at], forms[i].id,
+                     evd_text_print(arena, "forms/%s/%s", id, form_sets[at].name));
+    }
+    for (size_t at = 0; at < PROJECT_SETS; at++)
+        add_file(archive, &project_sets[at], evd_uuid_nil(), evd_text_from(project_sets[at].name));
+    return false;
+}
+
+const struct evd_export_source evd_source_archive = {.read = plan_read, .write = plan_write};
+
+void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page, bool has_more) {
+    struct evd_export_archive *archive = stream->archive;
+    if (archive->begun > 0) {
+        struct evd_archive_file *file = &archive->files[archive->begun - 1];
+        evd_zip_add(archive->zip, page);
+        evd_sha256_add(&archive->digest, page.bytes, page.size_bytes);
+        file->size_bytes += (int64_t)page.size_bytes;
+        file->records = stream->part.records;
+        if (!has_more) file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
+    }
+    call->stream.more = has_more || archive->begun < archive->count;
+    if (!call->stream.more) {
+        evd_zip_finish(archive->zip);
+    } else if (!has_more) {
+        evd_arena_reset(&stream->part_arena);
+        evd_sha256_begin(&archive->digest);
+        evd_zip_begin(archive->zip, archive->files[archive->begun].name.bytes);
+        stream->part = archive->parts[archive->begun++];
+    }
+    call->receipt = evd_zip_take(archive->zip, evd_call_arena(call));
+}

@@ -1,0 +1,161 @@
+#include "export/cut.h"
+
+#include "evidenced/base/clock.h"
+#include "evidenced/domain/as_of.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/runtime/watermark.h"
+
+const struct evd_parameter evd_parameter_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
+
+/* 0: none was given, or it is malformed. */
+static evd_stamp requested(const struct evd_call *call) {
+    struct evd_argument given = evd_call_argument(call, &evd_parameter_as_of);
+    evd_stamp stamp;
+    return given.count > 0 && evd_as_of_parse(given.texts[0], &stamp) ? stamp : 0;
+}
+
+struct evd_outcome evd_cut_parse(struct evd_call *call) {
+    if (evd_call_argument(call, &evd_parameter_as_of).count == 0 || requested(call) != 0) return evd_ok();
+    return (struct evd_outcome){.code = EVD_MALFORMED,
+                                .detail = EVD_TEXT("asOf must be a time with a zone (2026-03-01T09:30:00Z), a date "
+                                                   "(2026-03-01) or a stamp."),
+                                .members = EVD_TEXT("\"parameter\":\"asOf\"")};
+}
+
+struct evd_study_batch evd_study_batch_read(struct evd_call *call, struct evd_study_cursor after) {
+    struct evd_value added_at = {.kind = EVD_VALUE_TIME, .i64 = after.added_at};
+    struct evd_scan scan = {.index = EVD_INDEX_all_studies, .after_id = after.id, .limit = call->page.limit};
+    struct evd_study_batch batch;
+    if (!evd_uuid_is_nil(after.id)) scan.after = &added_at;
+    evd_reader_scan(call, &scan, &batch.items, &batch.count);
+    batch.has_more = batch.count == scan.limit;
+    return batch;
+}
+
+size_t evd_export_scan_all(struct evd_call *call, enum evd_index_number index, void *ret_records) {
+    for (struct evd_scan scan = {.index = index, .limit = EVD_LIMIT_PAGE_DEFAULT};; scan.limit *= 4) {
+        size_t count;
+        evd_reader_scan(call, &scan, ret_records, &count);
+        if (count < scan.limit) return count;
+    }
+}
+
+struct search_page {
+    struct evd_cut_search next;
+    bool has_more;
+};
+
+static void cover(struct evd_cut_search *search, const struct evd_record *record) {
+    if (record->stamp > search->largest) search->largest = record->stamp;
+}
+
+/*
+ * A current export must hold all acknowledged work, even if a faster clock stamped it. Every command on a study writes
+ * the Study, so the cut is the last change to any study or definition, and an unchanged project keeps its cut.
+ */
+void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
+    static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles};
+    struct search_page *page = EVD_CALL_STATE(call, search_page);
+    if (requested(call) != 0) return;
+    struct evd_study_batch studies = evd_study_batch_read(call, search->after);
+    *page = (struct search_page){*search, studies.has_more};
+    for (size_t i = 0; i < studies.count; i++) {
+        cover(&page->next, &studies.items[i]->base);
+        page->next.after = (struct evd_study_cursor){studies.items[i]->added_at, studies.items[i]->base.id};
+    }
+    for (size_t i = 0; !studies.has_more && i < sizeof heads / sizeof *heads; i++) {
+        const struct evd_record *const *records;
+        for (size_t left = evd_export_scan_all(call, heads[i], &records); left > 0; left--)
+            cover(&page->next, records[left - 1]);
+    }
+}
+
+void evd_cut_derive(struct evd_call *call, struct evd_cut_search *search) {
+    const struct search_page *page = call->state;
+    evd_stamp stamp = requested(call);
+    *search = page->next;
+    if (stamp == 0) stamp = evd_as_of_time(search->largest == 0 ? call->now_ms : evd_stamp_ms(search->largest));
+    if (!page->has_more) evd_call_seal(call, stamp);
+}
+
+static struct evd_outcome refuse_recent(struct evd_call *call, evd_stamp stamp) {
+    int64_t sealed_ms = evd_stamp_ms(evd_watermark_get(call->runtime, call->now_ms));
+    int64_t latest_ms = sealed_ms > call->now_ms ? sealed_ms : call->now_ms;
+    char latest[EVD_TIME_TEXT_BYTES + 1];
+    if (evd_stamp_ms(stamp) <= latest_ms) return evd_ok();
+    evd_time_format(latest_ms, latest);
+    return (struct evd_outcome){
+        .code = EVD_AS_OF_TOO_RECENT,
+        .detail = evd_text_print(evd_call_arena(call), "asOf is too recent. The latest allowed time is %s.", latest),
+        .members = evd_text_print(evd_call_arena(call), "\"latestAsOf\":\"%s\"", latest)};
+}
+
+struct evd_outcome evd_cut_refuse(struct evd_call *call) {
+    if (call->cut.is_sealed || requested(call) == 0) return evd_ok();
+    if (call->cut.stamp == 0) return refuse_recent(call, requested(call));
+    return (struct evd_outcome){.code = EVD_STORE_IS_UNAVAILABLE,
+                                .detail = EVD_TEXT("Commands from before asOf may still commit: a daemon is not "
+                                                   "responding, or the store takes no writes. Try again, or choose "
+                                                   "an earlier time.")};
+}
+
+struct evd_export_cut *evd_cut_describe(struct evd_call *call) {
+    const struct evd_export_cut cut = {
+        .as_of = evd_stamp_ms(call->cut.stamp), .stamp = call->cut.stamp, .sealed = call->cut.is_sealed};
+    return evd_arena_copy(evd_call_arena(call), &cut, sizeof cut);
+}
+
+const void *evd_cut_latest(struct evd_call *call, struct evd_scan scan, size_t seq_offset) {
+    struct evd_value seq = {.kind = EVD_VALUE_I64};
+    scan.descending = true;
+    for (scan.limit = 4;; scan.limit = EVD_LIMIT_PAGE_DEFAULT) {
+        const struct evd_record *const *records;
+        size_t count;
+        evd_reader_scan(call, &scan, &records, &count);
+        for (size_t i = 0; i < count; i++)
+            if (evd_cut_holds(call, records[i])) return records[i];
+        if (count < scan.limit) return NULL;
+        memcpy(&seq.i64, (const char *)records[count - 1] + seq_offset, sizeof seq.i64);
+        scan.after = &seq;
+        scan.after_id = records[count - 1]->id;
+    }
+}
+
+/* A missing first version counts as published, so that the export fails on it instead of leaving data out. */
+static bool was_published(struct evd_call *call, const struct evd_record *head, evd_collection in, evd_uuid first_id) {
+    const struct evd_record *first;
+    if (evd_cut_holds(call, head)) return true;
+    evd_reader_want(call, in, first_id, &first);
+    evd_reader_fetch(call);
+    return first == NULL || evd_cut_holds(call, first);
+}
+
+static int compare_ids(const void *left, const void *right) {
+    const struct evd_record *const *a = left, *const *b = right;
+    return evd_uuid_compare((*a)->id, (*b)->id);
+}
+
+size_t evd_cut_forms(struct evd_call *call, const struct evd_form ***ret_forms) {
+    size_t all = evd_export_scan_all(call, EVD_INDEX_forms, ret_forms), count = 0;
+    for (size_t i = 0; i < all; i++) {
+        const struct evd_form *form = (*ret_forms)[i];
+        evd_uuid first = evd_form_version_id(call->ids.project, form->base.id, 1);
+        if (form->published_seq > 0 && was_published(call, &form->base, EVD_IN_FORM_VERSION, first))
+            (*ret_forms)[count++] = form;
+    }
+    qsort(*ret_forms, count, sizeof(void *), compare_ids);
+    return count;
+}
+
+size_t evd_cut_profiles(struct evd_call *call, const struct evd_profile ***ret_profiles) {
+    size_t all = evd_export_scan_all(call, EVD_INDEX_profiles, ret_profiles), count = 0;
+    for (size_t i = 0; i < all; i++) {
+        const struct evd_profile *profile = (*ret_profiles)[i];
+        if (profile->published_seq > 0 &&
+            was_published(call, &profile->base, EVD_IN_PROFILE_VERSION, evd_profile_version_id(profile, 1)))
+            (*ret_profiles)[count++] = profile;
+    }
+    qsort(*ret_profiles, count, sizeof(void *), compare_ids);
+    return count;
+}

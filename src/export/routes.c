@@ -1,0 +1,44 @@
+/* The export routes. Each differs only in its source, content type and parameters. */
+#include "export/export.h"
+
+#define EXPORT(id, name, path, source, ...)                                                                            \
+    static void id##_read(struct evd_call *call) {                                                                     \
+        evd_export_stream_read(call, &evd_source_##source);                                                            \
+    }                                                                                                                  \
+    const struct evd_command evd_command_export_##id = {                                                               \
+        EVD_VIEW(name, "/v1/projects/{project}/" path, EVD_CAN_EXPORT),                                                \
+        .streamed = true,                                                                                              \
+        .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_AS_OF_TOO_RECENT),                                       \
+        .parse = evd_cut_parse,                                                                                        \
+        .read = id##_read,                                                                                             \
+        .refuse = evd_export_stream_refuse,                                                                            \
+        .derive = evd_export_stream_derive,                                                                            \
+        __VA_ARGS__}
+
+#define FORM(file) "forms/{form}/exports/" file
+#define TEXT       &evd_parameter_spreadsheet, &evd_parameter_bom
+#define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
+#define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names
+#define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
+#define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
+
+EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS));
+EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS));
+EXPORT(answers_long, "ExportAnswersLong", FORM("answers-long.csv"), answers_long, CSV(SESSIONS));
+EXPORT(answers_ndjson, "ExportAnswersNdjson", FORM("answers.ndjson"), answers_ndjson,
+       .content_type = EVD_EXPORT_NDJSON_TYPE, .query = EVD_QUERY(SESSIONS), .answer = &evd_type_export_record);
+EXPORT(series_csv, "ExportSeriesCsv", FORM("series.csv"), series, CSV(SESSIONS));
+EXPORT(series_xlsx, "ExportSeriesXlsx", FORM("series.xlsx"), series, XLSX(SESSIONS));
+EXPORT(manifest, "ExportManifest", FORM("manifest.json"), form_manifest, .query = EVD_QUERY(TEXT, SESSIONS),
+       .answer = &evd_type_export_manifest);
+EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(&evd_parameter_as_of));
+EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(&evd_parameter_as_of));
+EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris,
+       .content_type = "application/x-research-info-systems; charset=utf-8",
+       .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
+EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
+EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions, CSV(STUDIES, &evd_parameter_names));
+EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES));
+EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES));
+EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",
+       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names));

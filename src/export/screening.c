@@ -1,0 +1,222 @@
+/* The screening tables: a row for each decision, for each study and profile, or for each study. */
+#include "evidenced/domain/screening.h"
+
+#include "export/studies.h"
+
+enum { DECISIONS_PER_PAGE = 1000 };
+
+struct cited_decision {
+    const struct evd_decision *decision;
+    const struct evd_profile_version *version;
+    const struct evd_person *author;
+};
+
+/* One study under one profile, at the cut. */
+struct evd_study_screening {
+    const struct evd_screening_outcome *outcome;
+    struct cited_decision *decisions; /* the votes that count, then the adjudication that applies */
+    size_t count;                     /* 0: not screened */
+};
+
+static const struct evd_screening_outcome *outcome_at_cut(struct evd_call *call, const struct evd_study *study,
+                                                          evd_uuid profile) {
+    const struct evd_screening_outcome *current = evd_screening_find(study, profile)->outcome;
+    if (current == NULL || evd_cut_holds(call, &study->base)) return current;
+    struct evd_value key[] = {{.kind = EVD_VALUE_UUID, .uuid = study->base.id},
+                              {.kind = EVD_VALUE_UUID, .uuid = profile}};
+    struct evd_scan scan = {.index = EVD_INDEX_outcome_versions, .equal = key, .equal_count = 2};
+    const struct evd_outcome_version *version = evd_cut_latest(call, scan, offsetof(struct evd_outcome_version, seq));
+    return version == NULL ? NULL : version->outcome;
+}
+
+/* Returns the number of decisions that they cite. */
+static size_t read_outcomes(struct evd_call *call, const struct evd_study_export_page *page,
+                            const struct evd_study_entry *entry) {
+    size_t total = 0;
+    for (size_t i = 0; entry->is_exported && i < page->profile_count; i++) {
+        struct evd_study_screening *screening = &entry->screenings[i];
+        screening->outcome = outcome_at_cut(call, entry->study, page->profiles[i]->base.id);
+        if (screening->outcome == NULL) continue;
+        screening->count = screening->outcome->inputs.count + !evd_uuid_is_nil(screening->outcome->adjudication);
+        screening->decisions = EVD_NEW_ARRAY(evd_call_arena(call), struct cited_decision, screening->count);
+        total += screening->count;
+    }
+    return total;
+}
+
+static void want_decisions(struct evd_call *call, const struct evd_study_screening *screening) {
+    for (size_t i = 0; i < screening->count; i++) {
+        const struct evd_screening_outcome *outcome = screening->outcome;
+        evd_uuid id = i < outcome->inputs.count ? outcome->inputs.items[i] : outcome->adjudication;
+        EVD_WANT(call, DECISION, id, &screening->decisions[i].decision);
+    }
+}
+
+static void want_labels(struct evd_call *call, const struct evd_study_screening *screening,
+                        const struct evd_profile *profile, bool has_names) {
+    for (size_t i = 0; i < screening->count; i++) {
+        struct cited_decision *cited = &screening->decisions[i];
+        if (cited->decision == NULL) continue;
+        EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(profile, cited->decision->profile_seq), &cited->version);
+        if (has_names) EVD_WANT(call, PERSON, cited->decision->author, &cited->author);
+    }
+}
+
+static void read_page(struct evd_call *call, const struct evd_export_part *part, struct evd_study_export_page *page) {
+    page->profile_count = evd_cut_profiles(call, &page->profiles);
+    size_t width = page->profile_count, count = 0;
+    struct evd_study_screening *all =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study_screening, page->count * width);
+    for (size_t decisions = 0; count < page->count && decisions < DECISIONS_PER_PAGE; count++) {
+        page->entries[count].screenings = all + count * width;
+        decisions += read_outcomes(call, page, &page->entries[count]);
+    }
+    page->has_more |= count < page->count;
+    page->count = count;
+    for (size_t i = 0; i < count * width; i++)
+        want_decisions(call, &all[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count * width; i++)
+        want_labels(call, &all[i], page->profiles[i % width], part->has_names);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count * width; i++)
+        for (size_t at = 0; at < all[i].count; at++)
+            page->is_corrupt |= all[i].decisions[at].version == NULL;
+}
+
+/* As worded in the version under which the decision was made. */
+static struct evd_text reason_label(const struct cited_decision *cited) {
+    const struct evd_profile_definition *definition = cited->version->definition;
+    for (size_t i = 0; i < definition->reasons.count; i++)
+        if (evd_text_equal(definition->reasons.items[i].id, cited->decision->reason))
+            return definition->reasons.items[i].label;
+    return cited->decision->reason;
+}
+
+/* Of equal reasons, the newest wording comes first. */
+static int compare_reasons(const void *left, const void *right) {
+    const struct cited_decision *a = left, *b = right;
+    int order = evd_text_compare(a->decision->reason, b->decision->reason);
+    return order != 0 ? order : (a->version->seq < b->version->seq) - (a->version->seq > b->version->seq);
+}
+
+/* Three cells. The reasons of an exclusion are the adjudicator's, or else those of the votes, ordered by id. */
+static void write_result(struct evd_sheet_writer *writer, const struct evd_study_screening *screening) {
+    struct evd_arena *arena = writer->csv.buffer->arena;
+    struct cited_decision *cited = EVD_NEW_ARRAY(arena, struct cited_decision, screening->count);
+    struct evd_texts ids = {EVD_NEW_ARRAY(arena, struct evd_text, screening->count), 0};
+    struct evd_texts labels = {EVD_NEW_ARRAY(arena, struct evd_text, screening->count), 0};
+    const struct evd_screening_outcome *outcome = screening->outcome;
+    size_t count = 0;
+    if (screening->count > 0 && outcome->final.value == EVD_SCREENING_EXCLUDED)
+        for (size_t i = evd_uuid_is_nil(outcome->adjudication) ? 0 : screening->count - 1; i < screening->count; i++)
+            if (screening->decisions[i].decision->reason.size_bytes > 0) cited[count++] = screening->decisions[i];
+    qsort(cited, count, sizeof *cited, compare_reasons);
+    for (size_t i = 0; i < count; i++) {
+        if (i > 0 && evd_text_equal(cited[i].decision->reason, cited[i - 1].decision->reason)) continue;
+        ids.items[ids.count++] = cited[i].decision->reason;
+        labels.items[labels.count++] = reason_label(&cited[i]);
+    }
+    evd_sheet_text(writer,
+                   screening->count == 0 ? EVD_TEXT("") : evd_name_text(&evd_names_screening_result, outcome->final));
+    evd_sheet_list(writer, ids);
+    evd_sheet_list(writer, labels);
+}
+
+static void key_header(struct evd_study_export_page *page) {
+    evd_export_study_header(&page->writer, page->part);
+    evd_sheet_header(&page->writer, page->part->has_metadata ? "profile/id,profile/name" : "profile/id");
+    evd_sheet_header(&page->writer, "profile/version");
+}
+
+static void key_cells(struct evd_study_export_page *page, const struct evd_study *study,
+                      const struct evd_profile *profile, int64_t version) {
+    evd_export_study_cells(&page->writer, page->part, study);
+    evd_sheet_id(&page->writer, profile->base.id);
+    if (page->part->has_metadata) evd_sheet_text(&page->writer, profile->name);
+    evd_sheet_integer(&page->writer, version);
+}
+
+static void decisions_header(struct evd_study_export_page *page) {
+    key_header(page);
+    evd_export_reviewer_header(&page->writer, page->part);
+    evd_sheet_header(&page->writer,
+                     "decisionId,kind,decision,reason,reasonLabel,subReasons,notes,unblinded,adopted,decidedAt");
+}
+
+static size_t decision_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    struct evd_sheet_writer *writer = &page->writer;
+    size_t rows = 0;
+    for (size_t i = 0; i < page->profile_count; i++) {
+        for (size_t at = 0; at < entry->screenings[i].count; at++, rows++) {
+            const struct cited_decision *cited = &entry->screenings[i].decisions[at];
+            const struct evd_decision *decision = cited->decision;
+            key_cells(page, entry->study, page->profiles[i], decision->profile_seq);
+            evd_export_reviewer_cells(writer, page->part, decision->author, cited->author);
+            evd_sheet_id(writer, decision->base.id);
+            evd_sheet_text(writer, evd_text_from(decision->inputs.count == 0 ? "vote" : "adjudication"));
+            evd_sheet_text(writer, evd_name_text(&evd_names_verdict, decision->verdict));
+            evd_sheet_text(writer, decision->reason);
+            evd_sheet_text(writer, reason_label(cited));
+            evd_sheet_list(writer, decision->sub_reasons);
+            evd_sheet_text(writer, decision->notes);
+            evd_sheet_text(writer, evd_text_from(decision->unblinded ? "true" : "false"));
+            evd_sheet_text(writer, evd_text_from(evd_uuid_is_nil(decision->adopted_by) ? "false" : "true"));
+            evd_sheet_time(writer, decision->decided_at);
+            evd_sheet_end_row(writer);
+        }
+    }
+    return rows;
+}
+
+static void outcomes_header(struct evd_study_export_page *page) {
+    key_header(page);
+    evd_sheet_header(&page->writer, "result,reasons,reasonLabels,resultOfVotes,includes,excludes,adjudicationId");
+}
+
+static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    size_t rows = 0;
+    for (size_t i = 0; i < page->profile_count; i++) {
+        const struct evd_screening_outcome *outcome = entry->screenings[i].outcome;
+        if (entry->screenings[i].count == 0) continue;
+        key_cells(page, entry->study, page->profiles[i], outcome->profile_seq);
+        write_result(&page->writer, &entry->screenings[i]);
+        evd_sheet_text(&page->writer, evd_name_text(&evd_names_screening_result, outcome->candidate));
+        evd_sheet_integer(&page->writer, outcome->includes);
+        evd_sheet_integer(&page->writer, outcome->excludes);
+        evd_sheet_id(&page->writer, outcome->adjudication);
+        evd_sheet_end_row(&page->writer);
+        rows++;
+    }
+    return rows;
+}
+
+/* Columns start with the profile's name, or with its id if the name is ambiguous or not wanted. */
+static void wide_header(struct evd_study_export_page *page) {
+    static const char *const columns[] = {"result", "reasons", "reasonLabels"};
+    evd_export_study_header(&page->writer, page->part);
+    for (size_t i = 0; i < page->profile_count; i++) {
+        struct evd_text prefix = page->profiles[i]->name;
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        size_t uses = 0;
+        for (size_t other = 0; other < page->profile_count; other++)
+            uses += evd_text_equal(prefix, page->profiles[other]->name);
+        evd_uuid_format(page->profiles[i]->base.id, id);
+        if (uses > 1 || !page->part->has_metadata) prefix = evd_text_from(id);
+        for (size_t at = 0; at < sizeof columns / sizeof *columns; at++)
+            evd_sheet_text(&page->writer, evd_text_print(page->writer.csv.buffer->arena, EVD_TEXT_FMT "/%s",
+                                                         EVD_TEXT_ARG(prefix), columns[at]));
+    }
+}
+
+static size_t wide_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    evd_export_study_cells(&page->writer, page->part, entry->study);
+    for (size_t i = 0; i < page->profile_count; i++)
+        write_result(&page->writer, &entry->screenings[i]);
+    evd_sheet_end_row(&page->writer);
+    return 1;
+}
+
+EVD_STUDY_SOURCE(decisions, .read = read_page, .header = decisions_header, .rows = decision_rows);
+EVD_STUDY_SOURCE(outcomes, .read = read_page, .header = outcomes_header, .rows = outcome_rows);
+EVD_STUDY_SOURCE(screening, .read = read_page, .header = wide_header, .rows = wide_row);

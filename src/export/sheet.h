@@ -1,0 +1,67 @@
+/*
+ * The output of a streamed table export, as CSV or XLSX according to the command's content type.
+ *
+ * CSV is sent piece by piece. A workbook cannot be sent until it is complete, so its cells are staged in an unnamed
+ * file, converted after the last row, and then sent in pieces.
+ */
+#ifndef EVIDENCED_SRC_EXPORT_SHEET_H
+#define EVIDENCED_SRC_EXPORT_SHEET_H
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/formats/csv_write.h"
+#include "evidenced/runtime/call.h"
+
+#include <stdio.h>
+
+#define EVD_EXPORT_CSV_TYPE  "text/csv; charset=utf-8; header=present"
+#define EVD_EXPORT_XLSX_TYPE "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+
+extern const struct evd_parameter evd_parameter_bom;
+
+/* Lives in the call's arena, which closes its files. */
+struct evd_export_sheet {
+    bool is_xlsx, is_raw, has_bom;
+    bool is_staged; /* all rows are written: call only evd_sheet_refuse and evd_sheet_send from now on */
+    FILE *cells, *workbook;
+    size_t staged_bytes, disk_bytes, sent_bytes;
+    struct evd_text piece; /* of the workbook, for this run */
+    struct evd_outcome error;
+};
+
+struct evd_sheet_writer {
+    struct evd_csv_writer csv;
+    bool is_xlsx;
+};
+
+void evd_sheet_init(struct evd_export_sheet *sheet, struct evd_call *call);
+
+/** Start the file: write the byte order mark, if one was requested. */
+void evd_sheet_start(const struct evd_export_sheet *sheet, struct evd_buffer *out);
+
+struct evd_sheet_writer evd_sheet_writer(const struct evd_export_sheet *sheet, struct evd_buffer *out);
+void evd_sheet_text(struct evd_sheet_writer *writer, struct evd_text text);
+
+/** A numeric cell if a spreadsheet can show the decimal digit for digit, otherwise text. */
+void evd_sheet_number(struct evd_sheet_writer *writer, struct evd_text decimal);
+void evd_sheet_integer(struct evd_sheet_writer *writer, int64_t number);
+void evd_sheet_time(struct evd_sheet_writer *writer, int64_t wall_ms);
+
+/** Empty for the nil id. */
+void evd_sheet_id(struct evd_sheet_writer *writer, evd_uuid id);
+
+/** One cell, joined by semicolons. */
+void evd_sheet_list(struct evd_sheet_writer *writer, struct evd_texts texts);
+
+/** A cell for each of the comma-separated names. */
+void evd_sheet_header(struct evd_sheet_writer *writer, const char *names);
+void evd_sheet_end_row(struct evd_sheet_writer *writer);
+
+/** For derive: send or stage what was written in this run. Once staged, sends the workbook's next piece instead. */
+void evd_sheet_send(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows, bool has_more);
+
+/** For refuse, once staged: builds the workbook and reads its next piece. SizeLimitExceeded or StoreUnavailable if it
+ * cannot.
+ */
+struct evd_outcome evd_sheet_refuse(struct evd_export_sheet *sheet, struct evd_call *call);
+
+#endif

@@ -1,0 +1,91 @@
+#include "export/stream.h"
+
+const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
+
+static void release_arena(void *arena) {
+    evd_arena_done(arena);
+}
+
+static struct evd_export_stream *stream_new(struct evd_call *call, const struct evd_export_source *source) {
+    struct evd_export_stream *stream = EVD_NEW(call->arena, struct evd_export_stream);
+    stream->part =
+        (struct evd_export_part){.source = source,
+                                 .form = call->ids.form,
+                                 .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
+                                 .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
+                                 .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
+    evd_sheet_init(&stream->sheet, call);
+    evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    evd_arena_defer(call->arena, release_arena, &stream->part_arena);
+    return stream;
+}
+
+void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source) {
+    evd_reader_fetch(call);
+    if (call->stream.carried == NULL) call->stream.carried = stream_new(call, source);
+    struct evd_export_stream *stream = call->stream.carried;
+    stream->part_arena.escape = call->arena->escape;
+    if (call->cut.stamp == 0)
+        evd_cut_read(call, &stream->search);
+    else if (!stream->sheet.is_staged)
+        stream->part.source->read(call, stream);
+}
+
+struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
+    struct evd_export_stream *stream = call->stream.carried;
+    struct evd_outcome outcome = evd_cut_refuse(call);
+    if (outcome.code != EVD_OK || call->cut.stamp == 0) return outcome;
+    if (stream->sheet.is_staged) return evd_sheet_refuse(&stream->sheet, call);
+    return stream->part.source->refuse == NULL ? evd_ok() : stream->part.source->refuse(call, stream);
+}
+
+void evd_export_stream_derive(struct evd_call *call) {
+    struct evd_export_stream *stream = call->stream.carried;
+    struct evd_buffer out;
+    if (call->cut.stamp == 0) {
+        evd_cut_derive(call, &stream->search);
+        call->receipt = EVD_TEXT("");
+        call->stream.more = true;
+        return;
+    }
+    evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
+    bool has_more = !stream->sheet.is_staged && stream->part.source->write(call, stream, &out);
+    if (stream->archive != NULL)
+        evd_archive_send(call, stream, evd_buffer_text(&out), has_more);
+    else
+        evd_sheet_send(&stream->sheet, call, evd_buffer_text(&out), has_more);
+}
+
+void evd_export_study_header(struct evd_sheet_writer *writer, const struct evd_export_part *part) {
+    evd_sheet_header(writer, "study/id");
+    if (part->has_metadata)
+        evd_sheet_header(writer,
+                         "study/customId,study/doi,study/pmid,study/openAlexId,study/title,study/authors,study/year");
+}
+
+void evd_export_study_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part,
+                            const struct evd_study *study) {
+    evd_sheet_id(writer, study->base.id);
+    if (!part->has_metadata) return;
+    evd_sheet_text(writer, study->custom_id);
+    evd_sheet_text(writer, study->doi);
+    evd_sheet_text(writer, study->pmid);
+    evd_sheet_text(writer, study->open_alex_id);
+    evd_sheet_text(writer, study->title);
+    evd_sheet_text(writer, study->authors);
+    if (study->year == 0)
+        evd_sheet_text(writer, EVD_TEXT(""));
+    else
+        evd_sheet_integer(writer, study->year);
+}
+
+void evd_export_reviewer_header(struct evd_sheet_writer *writer, const struct evd_export_part *part) {
+    evd_sheet_header(writer, part->has_names ? "reviewer/id,reviewer/name" : "reviewer/id");
+}
+
+void evd_export_reviewer_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part, evd_uuid id,
+                               const struct evd_person *person) {
+    evd_sheet_id(writer, id);
+    if (part->has_names) evd_sheet_text(writer, person == NULL ? EVD_TEXT("") : person->name);
+}

@@ -1,0 +1,67 @@
+/*
+ * An export as a stream of runs: first those that choose and seal the cut, then one for each page of each file.
+ *
+ * A run's `read` may be repeated, so only `refuse` and `write` change what is carried to the next run.
+ */
+#ifndef EVIDENCED_SRC_EXPORT_STREAM_H
+#define EVIDENCED_SRC_EXPORT_STREAM_H
+
+#include "export/cut.h"
+#include "export/sheet.h"
+
+struct evd_export_stream;
+
+/* One kind of file. */
+struct evd_export_source {
+    void (*read)(struct evd_call *call, const struct evd_export_stream *stream);
+    struct evd_outcome (*refuse)(struct evd_call *call, struct evd_export_stream *stream); /* may be NULL */
+    /* Appends the page to `out`. Returns whether there is another. */
+    bool (*write)(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out);
+    const struct evd_export_format *format; /* for sessions */
+    const struct evd_study_table *table;    /* for studies */
+};
+
+/* The file being written. */
+struct evd_export_part {
+    const struct evd_export_source *source;
+    evd_uuid form;
+    bool is_gold, has_names, has_metadata;
+    bool has_header;
+    int64_t records;
+    struct evd_study_cursor after;
+    struct evd_export *sessions;
+};
+
+/* Lives in the call's arena. */
+struct evd_export_stream {
+    struct evd_cut_search search;
+    struct evd_export_sheet sheet;
+    struct evd_export_part part;
+    struct evd_arena part_arena; /* reset for each file */
+    struct evd_export_archive *archive;
+};
+
+extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only;
+
+extern const struct evd_export_source evd_source_answers, evd_source_answers_long, evd_source_answers_ndjson,
+    evd_source_series, evd_source_columns, evd_source_form_manifest, evd_source_references, evd_source_references_ris,
+    evd_source_studies, evd_source_decisions, evd_source_outcomes, evd_source_screening, evd_source_archive;
+
+/** The hooks of every export. */
+void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source);
+struct evd_outcome evd_export_stream_refuse(struct evd_call *call);
+void evd_export_stream_derive(struct evd_call *call);
+
+/** Add a page of the current file to the archive, and move on if it was the last. Sets the call's next piece. */
+void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page, bool has_more);
+
+/* Cells that several tables share. Each has a function for its header. */
+
+void evd_export_study_header(struct evd_sheet_writer *writer, const struct evd_export_part *part);
+void evd_export_study_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part,
+                            const struct evd_study *study);
+void evd_export_reviewer_header(struct evd_sheet_writer *writer, const struct evd_export_part *part);
+void evd_export_reviewer_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part, evd_uuid id,
+                               const struct evd_person *person);
+
+#endif

@@ -1,0 +1,44 @@
+/* Files that follow the studies of a cut, in the order they were added. */
+#ifndef EVIDENCED_SRC_EXPORT_STUDIES_H
+#define EVIDENCED_SRC_EXPORT_STUDIES_H
+
+#include "export/stream.h"
+
+struct evd_study_entry {
+    const struct evd_study *study;
+    const struct evd_study_removal *removal; /* at the cut */
+    bool is_exported;
+    struct evd_study_screening *screenings; /* by profile */
+};
+
+struct evd_study_export_page {
+    struct evd_export_part *part; /* set for writing */
+    struct evd_sheet_writer writer;
+    struct evd_study_entry *entries;
+    size_t count;
+    bool has_more, is_corrupt;
+    const struct evd_profile **profiles; /* published in the cut, by id */
+    size_t profile_count;
+};
+
+struct evd_study_table {
+    bool lists_removed;
+    void (*read)(struct evd_call *call, const struct evd_export_part *part,
+                 struct evd_study_export_page *page);   /* may be NULL */
+    void (*header)(struct evd_study_export_page *page); /* may be NULL */
+    /* Writes the study's rows and returns their number. */
+    size_t (*rows)(struct evd_study_export_page *page, const struct evd_study_entry *entry);
+};
+
+void evd_study_table_read(struct evd_call *call, const struct evd_export_stream *stream);
+struct evd_outcome evd_study_table_refuse(struct evd_call *call, struct evd_export_stream *stream);
+bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out);
+
+#define EVD_STUDY_SOURCE(name, ...)                                                                                    \
+    static const struct evd_study_table name##_table = {__VA_ARGS__};                                                  \
+    const struct evd_export_source evd_source_##name = {.read = evd_study_table_read,                                  \
+                                                        .refuse = evd_study_table_refuse,                              \
+                                                        .write = evd_study_table_write,                                \
+                                                        .table = &name##_table}
+
+#endif

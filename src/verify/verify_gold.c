@@ -1,0 +1,145 @@
+/* Tasks and current gold: everything they name exists, and answers said to be agreed equal their inputs. */
+#include "evidenced/domain/summary.h"
+#include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/tasks.h"
+#include "verify/verify.h"
+
+struct gold_records {
+    const struct evd_study *study;
+    const struct evd_gold_snapshot *snapshot, *previous;
+    const struct evd_reconciliation_version *saved;
+    struct evd_answers answers;
+    struct evd_comparison comparison;
+    bool has_inputs;
+};
+
+static void gold_read(struct evd_call *call, struct evd_verification *verification) {
+    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_gold_heads, 1);
+    struct gold_records *found = page->extra = EVD_NEW(evd_call_arena(call), struct gold_records);
+    if (page->count == 0) return;
+    const struct evd_gold_head *head = page->records[0];
+    EVD_WANT(call, STUDY, head->study, &found->study);
+    EVD_WANT(call, GOLD_SNAPSHOT, head->snapshot, &found->snapshot);
+    EVD_WANT(call, PIN_MAP, head->snapshot, &found->answers.map);
+    evd_reader_fetch(call);
+    if (found->snapshot == NULL) return;
+    EVD_WANT(call, GOLD_SNAPSHOT, found->snapshot->previous, &found->previous);
+    EVD_WANT(call, RECONCILIATION_VERSION, found->snapshot->saved, &found->saved);
+    evd_answers_read(call, &found->answers);
+    found->has_inputs = found->snapshot->inputs.count > 0 &&
+                        evd_candidates_read(call, found->snapshot->inputs, &found->comparison).code == EVD_OK;
+}
+
+static bool follows_from_inputs(struct gold_records *found, struct evd_arena *arena) {
+    const struct evd_resolution *resolution = found->saved == NULL ? NULL : found->saved->resolution;
+    struct evd_pins pins = found->answers.pins;
+    struct evd_errors errors;
+    if (!found->has_inputs || found->answers.map == NULL || !evd_answers_are_whole(&found->answers)) return false;
+    evd_errors_init(&errors, arena);
+    evd_compare(&found->comparison, resolution, &errors);
+    struct evd_gold_answers gold = evd_resolve(&found->comparison, resolution, true, &errors);
+    for (size_t i = 0; i < gold.count; i++) {
+        const struct evd_answer *answer = &gold.answers[i];
+        const struct evd_pin *pin =
+            evd_pins_find(pins, evd_answer_context(answer->question, answer->path, answer->path_count));
+        if (pin == NULL) return false;
+        const struct evd_annotation_revision *revision = found->answers.revisions[pin - pins.items];
+        struct evd_sha256 digest = evd_answer_digest(answer->value, answer->notes);
+        if (revision->origin.value != (int)gold.origins[i] ||
+            memcmp(revision->digest.bytes, digest.bytes, sizeof digest.bytes) != 0)
+            return false;
+    }
+    return gold.count == pins.count && (int64_t)pins.count == found->snapshot->pin_count;
+}
+
+static void check_head(struct evd_call *call, const struct evd_gold_head *head, struct gold_records *found) {
+    if (evd_verify_there(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, found->study))
+        (void)evd_verify_same(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, head->snapshot,
+                              evd_task_find(found->study, head->form)->gold);
+    if (!evd_verify_there(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot, found->snapshot)) return;
+    (void)evd_verify_number(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot,
+                            found->previous == NULL ? 1 : found->previous->seq + 1, found->snapshot->seq);
+    if (!follows_from_inputs(found, evd_call_arena(call)))
+        evd_verify_note(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot,
+                        EVD_TEXT("the answers that follow from its inputs and resolution"), EVD_TEXT("a mismatch"));
+}
+
+static void gold_check(struct evd_call *call, struct evd_verification *verification) {
+    const struct evd_verify_page *page = call->state;
+    if (page->count > 0) {
+        const struct evd_gold_head *head = page->records[0];
+        const struct evd_value position[] = {{.kind = EVD_VALUE_UUID, .uuid = head->study},
+                                             {.kind = EVD_VALUE_UUID, .uuid = head->form}};
+        check_head(call, head, page->extra);
+        evd_verify_pass(verification, position, 2, head->base.id);
+    }
+    evd_verify_page_done(verification, page);
+}
+
+const struct evd_verify_part evd_verify_gold = {gold_read, gold_check};
+
+/* Tasks. */
+
+enum { PAGE_KEYS = 2000 }; /* a page ends at the first study beyond this */
+
+struct reference {
+    evd_collection in;
+    evd_uuid id;
+    const void *record;
+    const struct evd_task_entry *derived; /* for a task entry */
+    struct reference *next;
+};
+
+static struct reference *want(struct evd_call *call, evd_collection in, evd_uuid id) {
+    struct evd_verify_page *page = call->state;
+    struct reference *reference = EVD_NEW(evd_call_arena(call), struct reference);
+    *reference = (struct reference){.in = in, .id = id, .next = page->extra};
+    evd_reader_want(call, in, id, &reference->record);
+    return page->extra = reference;
+}
+
+static size_t want_task(struct evd_call *call, const struct evd_study *study, evd_uuid form, bool backfilled) {
+    const struct evd_gold_task *task = evd_task_find(study, form);
+    const struct evd_task_entry *entry = evd_task_entry_of(study, form, evd_call_arena(call));
+    evd_uuid id = evd_task_id(study->base.id, form);
+    if (entry != NULL && (backfilled || task->generation > 0)) want(call, EVD_IN_TASK_ENTRY, id)->derived = entry;
+    if (!evd_uuid_is_nil(task->gold)) (void)want(call, EVD_IN_GOLD_HEAD, id);
+    for (size_t i = 0; i < task->inputs.count; i++)
+        (void)want(call, EVD_IN_FORM_SESSION_VERSION, task->inputs.items[i]);
+    for (size_t i = 0; i < task->queries.count; i++)
+        (void)want(call, EVD_IN_GOLD_QUERY, task->queries.items[i]);
+    return 2 + task->inputs.count + task->queries.count;
+}
+
+static void tasks_read(struct evd_call *call, struct evd_verification *verification) {
+    const struct evd_task_backfill *backfill;
+    EVD_WANT(call, TASK_BACKFILL, call->ids.project, &backfill);
+    evd_reader_fetch(call);
+    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
+    size_t count = 0;
+    for (size_t keys = 0; count < page->count && keys < PAGE_KEYS; count++) {
+        const struct evd_canonical_summary *summary = evd_summary_of(page->records[count]);
+        for (size_t i = 0; i < summary->forms.count; i++)
+            keys += want_task(call, page->records[count], summary->forms.items[i].form,
+                              backfill != NULL && backfill->is_done);
+    }
+    page->ends &= count == page->count;
+    page->count = count;
+}
+
+static void tasks_check(struct evd_call *call, struct evd_verification *verification) {
+    const struct evd_verify_page *page = call->state;
+    for (const struct reference *at = page->extra; at != NULL; at = at->next)
+        if (evd_verify_there(call, EVD_CHECK_GOLD, at->in, at->id, at->record) && at->derived != NULL &&
+            !evd_task_entry_matches(at->record, at->derived))
+            evd_verify_note(call, EVD_CHECK_GOLD, at->in, at->id, EVD_TEXT("the entry that follows from its study"),
+                            EVD_TEXT("a mismatch"));
+    if (page->count > 0) {
+        const struct evd_study *last = page->records[page->count - 1];
+        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = last->random_key}, 1,
+                        last->base.id);
+    }
+    evd_verify_page_done(verification, page);
+}
+
+const struct evd_verify_part evd_verify_tasks = {tasks_read, tasks_check};

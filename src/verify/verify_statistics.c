@@ -1,0 +1,78 @@
+/* Each stage's statistics against a recount. A stage whose counts change meanwhile is skipped. */
+#include "evidenced/effects/statistics.h"
+#include "evidenced/records/keys.h"
+#include "verify/verify.h"
+
+/* Linear in the counts, so the checksums of batches add up to that of the whole. */
+static uint64_t weigh(const int64_t *counts, size_t count) {
+    uint64_t sum = 0;
+    for (size_t i = 0; i < count; i++)
+        sum = sum * UINT64_C(0x9E3779B97F4A7C15) + (uint64_t)counts[i];
+    return sum;
+}
+
+static uint64_t checksum_of(const struct evd_stage_totals *totals) {
+    const struct evd_screening_progress *screening = totals->screening;
+    const struct evd_extraction_progress *extraction = totals->extraction;
+    const int64_t counts[] = {totals->studies,       screening->untouched,    screening->pending,
+                              screening->conflict,   screening->included,     screening->excluded,
+                              extraction->untouched, extraction->in_progress, extraction->ready};
+    uint64_t sum = weigh(counts, sizeof counts / sizeof *counts);
+    for (size_t i = 0; i < totals->reviewers.count; i++) {
+        const struct evd_reviewer_progress *row = &totals->reviewers.items[i];
+        const int64_t own[] = {row->included, row->excluded, row->incomplete, row->completed, row->needs_updating};
+        uint64_t id[2];
+        memcpy(id, row->reviewer.bytes, sizeof id);
+        sum += ((id[0] ^ id[1]) | 1U) * weigh(own, sizeof own / sizeof *own);
+    }
+    return sum;
+}
+
+/* Leaves the recount's next state in page->extra, or NULL to skip the stage. */
+static void statistics_read(struct evd_call *call, struct evd_verification *verification) {
+    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_stages, 1);
+    if (page->count == 0) return;
+    const struct evd_stage *stage = page->records[0];
+    const struct evd_stage_totals *stored;
+    const struct evd_settings_version *settings;
+    EVD_WANT(call, STAGE_TOTALS, stage->base.id, &stored);
+    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage->base.id, stage->settings_seq),
+             &settings);
+    evd_reader_fetch(call);
+    if (stored == NULL || settings == NULL || stage->fold_off) return;
+    struct evd_pending pending = evd_statistics_pending(call, EVD_LIMIT_PAGE);
+    const struct evd_stage_totals *totals = evd_statistics_fold(call, stored, settings, pending);
+    struct evd_verify_recount next = verification->recount;
+    evd_uuid state = evd_made_id("recount", stage->base.id, settings->base.id,
+                                 (uint64_t)stored->base.version * EVD_LIMIT_PAGE + pending.count);
+    if (pending.more || !evd_totals_are_complete(totals)) return;
+    if (next.counted_to == 0) next = (struct evd_verify_recount){.state = state, .remainder = checksum_of(totals)};
+    if (!evd_uuid_equal(next.state, state)) return;
+    struct evd_stage_totals *batch = evd_totals_resume(NULL, settings, evd_call_arena(call));
+    batch->counted_to = next.counted_to;
+    evd_statistics_recount(call, batch, settings);
+    next.counted_to = batch->counted_to;
+    next.remainder -= checksum_of(batch);
+    page->extra = evd_arena_copy(evd_call_arena(call), &next, sizeof next);
+}
+
+static void statistics_judge(struct evd_call *call, struct evd_verification *verification) {
+    const struct evd_verify_page *page = call->state;
+    const struct evd_verify_recount *next = page->extra;
+    if (next != NULL && next->counted_to != INT64_MAX) {
+        verification->recount = *next;
+        return;
+    }
+    verification->recount = (struct evd_verify_recount){0};
+    if (page->count > 0) {
+        const struct evd_stage *stage = page->records[0];
+        if (next != NULL && next->remainder != 0)
+            evd_verify_note(call, EVD_CHECK_STATISTICS, EVD_IN_STAGE_TOTALS, stage->base.id,
+                            EVD_TEXT("the totals of a recount"), EVD_TEXT("other totals: run `stage recount`"));
+        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_TEXT, .text = stage->name}, 1,
+                        stage->base.id);
+    }
+    evd_verify_page_done(verification, page);
+}
+
+const struct evd_verify_part evd_verify_statistics = {statistics_read, statistics_judge};

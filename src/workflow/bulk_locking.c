@@ -1,0 +1,90 @@
+#include "evidenced/workflow/bulk_locking.h"
+
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/workflow/study_update.h"
+
+const struct evd_lock_obstacle *evd_bulk_lock_obstacles(struct evd_call *call, const struct evd_study *const *studies,
+                                                        size_t count) {
+    struct evd_lock_obstacle *obstacles = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_lock_obstacle, count);
+    const struct evd_study **claimed = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
+    size_t claimed_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (!evd_study_is_there(studies[i]))
+            obstacles[i].is_missing = true;
+        else if (studies[i]->bulk_lock != NULL)
+            obstacles[i].locked_by = studies[i]->bulk_lock->operation;
+        else if (evd_summary_of(studies[i])->claims.count > 0)
+            claimed[claimed_count++] = studies[i];
+    }
+    if (claimed_count == 0) return obstacles;
+    const struct evd_study_update *current =
+        evd_study_updates_read(call, evd_workflow_read(call), claimed, claimed_count);
+    for (size_t i = 0, next = 0; next < claimed_count; i++) {
+        if (studies[i] != claimed[next]) continue;
+        const struct evd_canonical_summary *summary = evd_summary_of(current[next++].study);
+        if (summary->claims.count > 0) obstacles[i].claim = summary->claims.items;
+    }
+    return obstacles;
+}
+
+static bool is_project_wide(const struct evd_operation *operation) {
+    bool is_hidden = operation->requested_at == 0;
+    if (is_hidden || operation->dry_run) return false;
+    return !evd_uuid_is_nil(operation->scope) || operation->phase.value == EVD_PHASE_UNDOING ||
+           operation->phase.value == EVD_PHASE_SWEEPING;
+}
+
+/* Two operations that start together can miss each other here. The write guard then makes the other one wait. */
+const struct evd_operation *evd_bulk_lock_blocker(struct evd_call *call) {
+    struct evd_value project = {.kind = EVD_VALUE_UUID, .uuid = call->ids.project};
+    struct evd_scan scan = {
+        .index = EVD_INDEX_open_operations_of_project, .equal = &project, .equal_count = 1, .limit = EVD_LIMIT_PAGE};
+    const struct evd_open_operation *const *open;
+    size_t count;
+    evd_reader_fetch(call);
+    evd_reader_scan(call, &scan, &open, &count);
+    const struct evd_operation **others = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_operation *, count);
+    for (size_t i = 0; i < count; i++)
+        if (!evd_uuid_equal(open[i]->operation, call->ids.operation))
+            EVD_WANT(call, OPERATION, open[i]->operation, &others[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (others[i] != NULL && is_project_wide(others[i])) return others[i];
+    return NULL;
+}
+
+/* Only unlocked studies are in the mover's index, so it never waits behind a lock. */
+static void schedule_capture(struct evd_call *call, struct evd_study *study) {
+    if (study->capture_log == NULL) return;
+    study->capture_log = EVD_CHANGE(call, capture_log, study->capture_log);
+    study->capture_log->due_at = study->bulk_lock == NULL ? call->now_ms : 0;
+}
+
+void evd_bulk_lock_take(struct evd_call *call, const struct evd_phase_step *step, const struct evd_study *study) {
+    struct evd_bulk_lock lock = {.operation = call->ids.operation, .since = step->operation->requested_at};
+    struct evd_study locked = *study;
+    locked.bulk_lock = &lock;
+    schedule_capture(call, &locked);
+    locked.maintenance_sequence++;
+    EVD_REPLACE_RECORD(call, study, &locked);
+}
+
+void evd_bulk_release_read(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_value operation = {.kind = EVD_VALUE_UUID, .uuid = call->ids.operation};
+    evd_sweep_read(call, step,
+                   (struct evd_scan){
+                       .index = EVD_INDEX_bulk_locks, .equal = &operation, .equal_count = 1, .limit = EVD_BULK_BATCH});
+}
+
+bool evd_bulk_release(struct evd_call *call, struct evd_phase_step *step, bool metadata_changed) {
+    for (size_t i = 0; i < step->count; i++) {
+        struct evd_study *study = EVD_CHANGE(call, study, step->records[i]);
+        study->bulk_lock = NULL;
+        schedule_capture(call, study);
+        study->maintenance_sequence++;
+        study->metadata_seq += metadata_changed;
+        EVD_REPLACE_RECORD(call, study, study);
+    }
+    return evd_sweep_advance(call, step, 0, 0);
+}

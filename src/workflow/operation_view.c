@@ -1,0 +1,52 @@
+#include "evidenced/workflow/operation_view.h"
+
+/* Rows of the file that were dealt with; of an undo, studies. */
+static struct evd_operation_progress progress_of(const struct evd_operation *operation) {
+    if (operation->stalls_at != 0) { /* phased: the total is not always known in advance */
+        int64_t total = operation->row_count > operation->visited ? operation->row_count : operation->visited;
+        return (struct evd_operation_progress){.done = operation->visited, .total = total};
+    }
+    bool is_import = operation->kind.value == EVD_OPERATION_IMPORT;
+    struct evd_operation_progress progress = {.total = operation->row_count};
+    if (operation->status.value != EVD_OPERATION_RUNNING)
+        progress.done = operation->row_count;
+    else if (operation->phase.value == EVD_PHASE_UNDOING)
+        progress.done = operation->removed + operation->stayed;
+    else
+        progress.done = operation->added + operation->matched + operation->refused;
+    if (is_import && operation->phase.value == EVD_PHASE_UNDOING) progress.total = operation->added;
+    if (is_import && operation->phase.value == EVD_PHASE_JUDGING) progress.checked = operation->visited;
+    return progress;
+}
+
+struct evd_operation_view evd_operation_view_of(struct evd_call *call, const struct evd_operation *operation) {
+    bool is_stalled = operation->finished_at == 0 && operation->stalls_at != 0 && call->now_ms >= operation->stalls_at;
+    if (operation->phase.value == EVD_PHASE_QUARANTINED) is_stalled = false;
+    struct evd_operation_view view = {.id = operation->base.id,
+                                      .kind = operation->kind,
+                                      .status = operation->status,
+                                      .phase = is_stalled ? evd_name_of(EVD_PHASE_STALLED) : operation->phase,
+                                      .scope = operation->scope,
+                                      .result = operation->result,
+                                      .cancelled_by = operation->cancelled_by,
+                                      .requested_by = operation->requested_by,
+                                      .requested_at = operation->requested_at,
+                                      .finished_at = operation->finished_at,
+                                      .dry_run = operation->dry_run,
+                                      .skip_refused = operation->skip_refused,
+                                      .source = operation->source,
+                                      .report = operation->report,
+                                      .undoes = operation->undoes,
+                                      .undone_by = operation->undone_by,
+                                      .refusal = operation->refusal};
+    view.progress = EVD_NEW(evd_call_arena(call), struct evd_operation_progress);
+    *view.progress = progress_of(operation);
+    view.counts = EVD_NEW(evd_call_arena(call), struct evd_operation_counts);
+    *view.counts = (struct evd_operation_counts){.rows = operation->row_count,
+                                                 .added = operation->added,
+                                                 .matched = operation->matched,
+                                                 .refused = operation->refused,
+                                                 .removed = operation->removed,
+                                                 .stayed = operation->stayed};
+    return view;
+}

@@ -1,0 +1,84 @@
+/*
+ * The sweep after a change of definitions: rewrites each study that was evaluated under older ones.
+ */
+#include "evidenced/domain/claim.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/workflow/definition.h"
+
+void evd_change_head_read(struct evd_call *call, struct evd_phase_step *step) {
+    step->reads = evd_head_read(call, ((const struct evd_definition_change *)step->state)->head);
+}
+
+bool evd_change_release(struct evd_call *call, struct evd_phase_step *step) {
+    if (evd_fence_is_held(step->reads, step->operation)) evd_fence_release(call, step->reads);
+    return true;
+}
+
+void evd_studies_sweep_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_studies, .limit = EVD_SWEEP_BATCH});
+    step->reads = evd_study_updates_read(call, workflow, (const struct evd_study *const *)step->records, step->count);
+}
+
+const struct evd_session_draft **evd_sessions_sweep_read(struct evd_call *call, struct evd_phase_step *step,
+                                                         evd_uuid form) {
+    evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_sessions_of_study, .limit = EVD_SWEEP_BATCH});
+    const struct evd_session_draft **drafts =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, step->count);
+    for (size_t i = 0; i < step->count; i++) {
+        const struct evd_form_session *session = step->records[i];
+        if (evd_uuid_equal(session->form, form) && !session->is_set_aside)
+            EVD_WANT(call, SESSION_DRAFT, session->base.id, &drafts[i]);
+    }
+    evd_reader_fetch(call);
+    return drafts;
+}
+
+/* Could its holder still save? Otherwise they should learn now, not after filling in the form. */
+static bool is_usable(struct evd_call *call, const struct evd_study_update *update, const struct evd_claim *claim) {
+    struct evd_slot slot = {evd_workflow_stage(update->workflow, claim->route_stage),
+                            (enum evd_slot_kind)claim->kind.value};
+    if (slot.rules == NULL || !evd_uuid_equal(evd_slot_scope(slot), claim->scope)) return false;
+    return slot.rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED &&
+           !evd_slot_is_filled_by(slot, update->study, claim->reviewer) &&
+           evd_admit(slot, update->study, claim->reviewer, call->now_ms, evd_call_arena(call)).code == EVD_OK;
+}
+
+bool evd_claims_release_unusable(struct evd_call *call, const struct evd_study_update *update) {
+    const struct evd_canonical_summary before = *evd_summary_of(update->study);
+    for (size_t i = 0; i < before.claims.count; i++) {
+        const struct evd_claim *claim = &before.claims.items[i];
+        if (!is_usable(call, update, claim))
+            evd_claim_release(update->study, claim->scope, claim->reviewer, evd_call_arena(call));
+    }
+    return evd_summary_of(update->study)->claims.count != before.claims.count;
+}
+
+bool evd_studies_reevaluate(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_study_update *updates = step->reads;
+    size_t changed = 0, deferred = 0;
+    for (size_t i = 0; i < step->count; i++) {
+        if (!evd_claims_release_unusable(call, &updates[i]) && !updates[i].stale) continue;
+        if (updates[i].before->bulk_lock != NULL) {
+            deferred++;
+            continue;
+        }
+        updates[i].study->maintenance_sequence++; /* a Save that loses to this retries for free */
+        evd_study_update_write(call, &updates[i]);
+        changed++;
+    }
+    return evd_sweep_advance(call, step, changed, deferred);
+}
+
+const struct evd_operation_plan evd_plan_reevaluation = {
+    .kind = EVD_OPERATION_REEVALUATION,
+    .state = &evd_type_definition_change,
+    .phases =
+        EVD_PHASES(EVD_DRAIN(false), {EVD_PHASE_APPLYING, .read = evd_change_head_read, .derive = evd_change_release},
+                   {EVD_PHASE_SWEEPING, .read = evd_studies_sweep_read, .derive = evd_studies_reevaluate}),
+};
+
+const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head) {
+    struct evd_definition_change change = {.head = head};
+    return evd_operation_begin(call, &evd_plan_reevaluation, (struct evd_operation_start){.state = &change});
+}

@@ -1,0 +1,93 @@
+#include "evidenced/workflow/review.h"
+
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/view.h"
+
+static bool is_claimed_by(const struct evd_study *study, evd_uuid reviewer) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->claims.count; i++)
+        if (evd_uuid_equal(summary->claims.items[i].reviewer, reviewer)) return true;
+    return false;
+}
+
+size_t evd_claimed_studies_read(struct evd_call *call, const struct evd_reviewer_queue *queue, evd_uuid reviewer,
+                                const struct evd_study *const **ret_studies) {
+    size_t listed = queue == NULL ? 0 : queue->claimed.count, count = 0;
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, listed);
+    for (size_t i = 0; i < listed; i++)
+        EVD_WANT(call, STUDY, queue->claimed.items[i], &studies[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < listed; i++)
+        if (studies[i] != NULL && is_claimed_by(studies[i], reviewer)) studies[count++] = studies[i];
+    *ret_studies = studies;
+    return count;
+}
+
+struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd_study *study,
+                                         const struct evd_claim *claim) {
+    if (claim == NULL) return NULL;
+    struct evd_claim_view view = {.study = study->base.id,
+                                  .stage = claim->route_stage,
+                                  .kind = claim->kind,
+                                  .scope = claim->scope,
+                                  .reviewer = claim->reviewer,
+                                  .pages = (int64_t)claim->pages.count,
+                                  .claimed_at = claim->claimed_at,
+                                  .lease_ms = claim->lease_ms,
+                                  .expires_at = claim->expires_at};
+    return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
+}
+
+struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct evd_presence_view view = {0};
+    struct evd_uuids others = {0};
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        if (claim->expires_at <= call->now_ms || evd_uuids_contain(others, claim->reviewer)) continue;
+        if (evd_uuid_equal(claim->reviewer, call->caller))
+            EVD_LIST_PUT(evd_call_arena(call), view.own, NULL, evd_claim_view_of(call, study, claim));
+        else
+            EVD_LIST_PUT(evd_call_arena(call), others, NULL, &claim->reviewer);
+    }
+    view.others = (int64_t)others.count;
+    return others.count + view.own.count == 0 ? NULL : evd_arena_copy(evd_call_arena(call), &view, sizeof view);
+}
+
+/* With two votes the outcome gives the other one away, so it is blinded like a vote. An administrator or reconciler
+ * who is also a reviewer is blinded while votes are still wanted. */
+bool evd_view_sees_votes(const struct evd_call *call, const struct evd_screening_outcome *outcome) {
+    return evd_view_sees_others(call) &&
+           (outcome->candidate.value != EVD_SCREENING_PENDING || !evd_authority_has(call->membership, EVD_CAN_EXTRACT));
+}
+
+const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_profile **profiles =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile *, summary->profiles.count);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        EVD_WANT(call, PROFILE, summary->profiles.items[i].profile, &profiles[i]);
+    return profiles;
+}
+
+struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call, const struct evd_study *study,
+                                                          const struct evd_profile *const *profiles) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    if (summary->profiles.count == 0) return NULL;
+    struct evd_screening_entry_view *views =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_screening_entry_view, summary->profiles.count);
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_profile_summary *entry = &summary->profiles.items[i];
+        const struct evd_vote *own = evd_screening_vote(entry, call->caller);
+        views[i].profile = entry->profile;
+        if (own != NULL) views[i].own = evd_arena_copy(evd_call_arena(call), own, sizeof *own);
+        if (profiles[i] == NULL) continue;
+        struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profiles[i], evd_call_arena(call));
+        views[i].updating = !evd_screening_is_current(entry, profiles[i]);
+        views[i].vote_count = (int64_t)outcome->inputs.count;
+        if (evd_view_sees_votes(call, outcome)) views[i].outcome = outcome;
+    }
+    return views;
+}

@@ -1,0 +1,205 @@
+#include "evidenced/workflow/study_update.h"
+
+#include "evidenced/domain/claim.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/domain/task.h"
+#include "evidenced/effects/statistics.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/outcomes.h"
+#include "evidenced/workflow/tasks.h"
+
+enum { USUAL_STAGES = 32 };
+
+const struct evd_workflow *evd_workflow_read(struct evd_call *call) {
+    struct evd_workflow *workflow = EVD_NEW(evd_call_arena(call), struct evd_workflow);
+    const struct evd_stage *const *stages;
+    size_t count;
+    evd_reader_fetch(call);
+    for (struct evd_scan scan = {.index = EVD_INDEX_stages, .limit = USUAL_STAGES};; scan.limit *= 4) {
+        evd_reader_scan(call, &scan, &stages, &count);
+        if (count < scan.limit) break;
+    }
+    workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_stage_rules *rules = &workflow->stages[i];
+        evd_uuid id = stages[i]->base.id;
+        rules->stage = stages[i];
+        EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, id, stages[i]->settings_seq),
+                 &rules->settings);
+        EVD_WANT(call, STAGE_POOL, id, &rules->pool);
+        if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        if (workflow->stages[i].settings == NULL) continue; /* damaged: `verify` reports it */
+        struct evd_stage_rules *rules = &workflow->stages[workflow->count++];
+        *rules = workflow->stages[i];
+        EVD_WANT(call, FORM, rules->settings->form, &rules->form);
+        EVD_WANT(call, PROFILE, rules->settings->profile, &rules->profile);
+        EVD_WANT(call, PROFILE, rules->settings->requires_include, &rules->required);
+        if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
+    }
+    evd_reader_fetch(call);
+    return workflow;
+}
+
+/* What one study is re-evaluated from; each array is parallel to a list of its summary. */
+struct sources {
+    const struct evd_form **forms;
+    const struct evd_form_session ***sessions; /* NULL for a form whose entry is current */
+    const struct evd_profile **profiles;
+    const struct evd_session_draft **drafts; /* of expired claims */
+};
+
+void evd_claim_want_draft(struct evd_call *call, const struct evd_study *study, const struct evd_claim *claim,
+                          const struct evd_session_draft **slot) {
+    if (claim->kind.value == EVD_SLOT_FORM)
+        EVD_WANT(call, SESSION_DRAFT, evd_study_session_id(study, claim->scope, claim->reviewer), slot);
+}
+
+/* Returns an upper bound of the keys it named. */
+static size_t want_sources(struct evd_call *call, struct evd_study_update *update, struct sources *sources) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_canonical_summary *summary = evd_summary_of(update->before);
+    const struct evd_workflow *workflow = update->workflow;
+    evd_uuid study = update->before->base.id;
+    update->entries = EVD_NEW_ARRAY(arena, const struct evd_pool_entry *, workflow->count);
+    sources->forms = EVD_NEW_ARRAY(arena, const struct evd_form *, summary->forms.count);
+    sources->profiles = EVD_NEW_ARRAY(arena, const struct evd_profile *, summary->profiles.count);
+    sources->drafts = EVD_NEW_ARRAY(arena, const struct evd_session_draft *, summary->claims.count);
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_pool_is_indexed(&workflow->stages[i]))
+            EVD_WANT(call, POOL_ENTRY, evd_pool_entry_id(workflow->stages[i].stage->base.id, study),
+                     &update->entries[i]);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        EVD_WANT(call, FORM, summary->forms.items[i].form, &sources->forms[i]);
+    update->task_entries = EVD_NEW_ARRAY(arena, const struct evd_task_entry *, summary->forms.count);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        EVD_WANT(call, TASK_ENTRY, evd_task_id(study, summary->forms.items[i].form), &update->task_entries[i]);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        EVD_WANT(call, PROFILE, summary->profiles.items[i].profile, &sources->profiles[i]);
+    for (size_t i = 0; i < summary->claims.count; i++)
+        if (summary->claims.items[i].expires_at <= call->now_ms)
+            evd_claim_want_draft(call, update->before, &summary->claims.items[i], &sources->drafts[i]);
+    return workflow->count + summary->forms.count * 2 + summary->profiles.count + summary->claims.count;
+}
+
+static size_t want_sessions(struct evd_call *call, const struct evd_study *study, struct sources *sources) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    size_t keys = 0;
+    sources->sessions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session **, summary->forms.count);
+    for (size_t i = 0; i < summary->forms.count; i++) {
+        const struct evd_form_summary *entry = &summary->forms.items[i];
+        if (sources->forms[i] == NULL || evd_summary_is_current(entry, sources->forms[i])) continue;
+        sources->sessions[i] =
+            EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, entry->members.count);
+        for (size_t at = 0; at < entry->members.count; at++, keys++) {
+            evd_uuid author = entry->members.items[at].reviewer;
+            EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, entry->form, author), &sources->sessions[i][at]);
+        }
+    }
+    return keys;
+}
+
+static void evaluate(struct evd_call *call, struct evd_study_update *update, const struct sources *sources) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_canonical_summary *stored = evd_summary_of(update->before);
+    struct evd_study *study = update->study;
+    for (size_t i = 0; i < stored->forms.count; i++) {
+        if (sources->sessions[i] == NULL) continue;
+        const struct evd_form_summary *entry =
+            evd_summary_of_form(sources->forms[i], sources->sessions[i], stored->forms.items[i].members.count, arena);
+        study->summary = evd_summary_with(study->summary, sources->forms[i], entry, arena);
+    }
+    for (size_t i = 0; i < stored->profiles.count; i++) {
+        const struct evd_profile_summary *entry = &stored->profiles.items[i];
+        const struct evd_profile *profile = sources->profiles[i];
+        if (profile != NULL && !evd_screening_is_current(entry, profile))
+            evd_screening_apply(study, profile, NULL, arena);
+    }
+    update->stale = study->summary != update->before->summary;
+    for (size_t i = 0; i < stored->claims.count; i++)
+        if (stored->claims.items[i].expires_at <= call->now_ms)
+            evd_claim_lapse(study, &stored->claims.items[i], sources->drafts[i], call->now_ms, arena);
+}
+
+/* Keeps a get below the reader's limit, with room for the largest study. Returns the keys still pending. */
+static size_t fetch_when_many(struct evd_call *call, size_t pending) {
+    if (pending < EVD_LIMIT_READ_KEYS - EVD_LIMIT_SUMMARY_FORMS * EVD_LIMIT_SUMMARY_MEMBERS) return pending;
+    evd_reader_fetch(call);
+    return 0;
+}
+
+struct evd_study_update *evd_study_updates_read(struct evd_call *call, const struct evd_workflow *workflow,
+                                                const struct evd_study *const *studies, size_t count) {
+    struct evd_study_update *updates = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study_update, count);
+    for (size_t i = 0; i < count; i++)
+        updates[i] = (struct evd_study_update){
+            .workflow = workflow, .before = studies[i], .study = EVD_CHANGE(call, study, studies[i])};
+    if (workflow->count == 0) return updates;
+    struct sources *sources = EVD_NEW_ARRAY(evd_call_arena(call), struct sources, count);
+    for (size_t i = 0, pending = 0; i < count; i++)
+        pending = fetch_when_many(call, pending + want_sources(call, &updates[i], &sources[i]));
+    evd_reader_fetch(call);
+    for (size_t i = 0, pending = 0; i < count; i++)
+        pending = fetch_when_many(call, pending + want_sessions(call, studies[i], &sources[i]));
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        evaluate(call, &updates[i], &sources[i]);
+    return updates;
+}
+
+static void write_outcomes(struct evd_call *call, const struct evd_study_update *update) {
+    const struct evd_canonical_summary *summary = evd_summary_of(update->study);
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        struct evd_profile_summary *entry = &summary->profiles.items[i];
+        if (entry->outcome == evd_screening_find(update->before, entry->profile)->outcome) continue;
+        struct evd_outcome_version version = {.study = update->study->base.id,
+                                              .profile = entry->profile,
+                                              .seq = ++entry->outcome_seq,
+                                              .outcome = entry->outcome,
+                                              .recorded_at = call->now_ms};
+        version.base.id = evd_made_id("outcomeVersion", version.study, version.profile, (uint64_t)version.seq);
+        if (evd_uuids_contain(entry->outcome->inputs, update->decision) ||
+            evd_uuid_equal(entry->outcome->adjudication, update->decision))
+            version.decision = update->decision;
+        EVD_INSERT_RECORD(call, outcome_version, &version);
+    }
+}
+
+void evd_pool_entry_write(struct evd_call *call, const struct evd_pool_entry *stored, struct evd_pool_entry *entry) {
+    if (stored != NULL) {
+        entry->base = stored->base;
+        entry->unknown = stored->unknown;
+    }
+    EVD_PUT_RECORD(call, pool_entry, entry);
+}
+
+void evd_study_update_write(struct evd_call *call, const struct evd_study_update *update) {
+    write_outcomes(call, update);
+    evd_tasks_update(call, update);
+    EVD_REPLACE_RECORD(call, study, update->study);
+    if (!evd_statistics_are_off(update->workflow)) evd_statistics_record(call, update->before, update->study);
+    for (size_t i = 0; i < update->workflow->count; i++) {
+        const struct evd_stage_rules *rules = &update->workflow->stages[i];
+        if (!evd_pool_is_indexed(rules)) continue;
+        struct evd_pool_entry *entry = evd_pool_entry_of(rules, update->study, evd_call_arena(call));
+        /* A fill does not write the study. While one may run, an unchanged entry is written to conflict with it. */
+        if (!evd_pool_entry_matches(update->entries[i], entry) || !evd_pool_is_filled(rules))
+            evd_pool_entry_write(call, update->entries[i], entry);
+    }
+}
+
+void evd_study_insert(struct evd_call *call, const struct evd_workflow *workflow, struct evd_study *study) {
+    study->added_at = evd_stamp_ms(call->stamp); /* exports compare it with their cut */
+    EVD_INSERT_RECORD(call, study, study);
+    if (!evd_statistics_are_off(workflow)) evd_statistics_record(call, NULL, study);
+    for (size_t i = 0; i < workflow->count; i++) {
+        if (!evd_pool_is_indexed(&workflow->stages[i])) continue;
+        struct evd_pool_entry *entry = evd_pool_entry_of(&workflow->stages[i], study, evd_call_arena(call));
+        if (entry->random_key != 0) EVD_INSERT_RECORD(call, pool_entry, entry);
+    }
+}

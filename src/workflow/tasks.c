@@ -1,0 +1,100 @@
+#include "evidenced/workflow/tasks.h"
+
+#include "evidenced/domain/standing.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/runtime/writes.h"
+#include "evidenced/workflow/answers.h"
+
+static void notice_changes(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
+    const struct evd_gold_task *task = evd_task_find(update->study, form);
+    evd_uuid study = update->study->base.id;
+    if (task->claim != NULL &&
+        !evd_uuid_equal(evd_task_fingerprint(update->before, form), evd_task_fingerprint(update->study, form)))
+        evd_notify_next_day(call, EVD_TASK_NOTICE(INPUTS_CHANGED, study, form), task->claim->editor);
+    if (task->review == NULL) return;
+    const struct evd_summary_member *member = evd_task_reviewer(update->study, form, task->review->reviewer);
+    if (member->version_seq == task->review->base_seq || member->state.value == EVD_SESSION_SAVED_INCOMPLETE) return;
+    evd_notify_next_day(call, EVD_TASK_NOTICE(REVIEW_RETURNED, study, form), task->review->requested_by);
+    evd_task_change(update->study, form, evd_call_arena(call))->review = NULL;
+}
+
+static const struct evd_task_entry *stored_entry(const struct evd_study_update *update, evd_uuid form) {
+    const struct evd_form_summary *before = evd_summary_find(update->before->summary, form);
+    return before == NULL ? NULL : update->task_entries[before - update->before->summary->forms.items];
+}
+
+void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update) {
+    const struct evd_canonical_summary *summary = evd_summary_of(update->study);
+    for (size_t i = 0; update->workflow->count > 0 && i < summary->forms.count; i++) {
+        evd_uuid form = summary->forms.items[i].form;
+        notice_changes(call, update, form);
+        const struct evd_task_entry *stored = stored_entry(update, form);
+        struct evd_task_entry *entry = evd_task_entry_of(update->study, form, evd_call_arena(call));
+        if (evd_task_entry_matches(stored, entry)) continue;
+        if (entry == NULL) {
+            EVD_DELETE_RECORD(call, task_entry, stored);
+            continue;
+        }
+        if (stored != NULL) entry->base = stored->base;
+        EVD_PUT_RECORD(call, task_entry, entry);
+    }
+}
+
+struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    const struct evd_form_summary *entry = evd_summary_find(study->summary, form);
+    size_t count = entry == NULL ? 0 : entry->members.count;
+    const struct evd_form_session **sessions =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, count);
+    struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count + 1), 0};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_summary_member *member = &entry->members.items[i];
+        if (evd_standing_qualifies((enum evd_standing)member->standing.value))
+            EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, member->reviewer), &sessions[i]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (sessions[i] != NULL) inputs.items[inputs.count++] = sessions[i]->current_version;
+    evd_uuids_sort(inputs);
+    return inputs;
+}
+
+struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,
+                                       struct evd_comparison *comparison) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_form_session_version **versions = EVD_NEW_ARRAY(arena, const struct evd_form_session_version *,
+                                                                     inputs.count),
+                                          *newest = NULL;
+    struct evd_answers *answers = EVD_NEW_ARRAY(arena, struct evd_answers, inputs.count);
+    int64_t total = 0;
+    comparison->candidate_count = 0;
+    for (size_t i = 0; i < inputs.count; i++)
+        EVD_WANT(call, FORM_SESSION_VERSION, inputs.items[i], &versions[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < inputs.count; i++) {
+        if (versions[i] == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        if (newest == NULL || versions[i]->form_version_seq > newest->form_version_seq) newest = versions[i];
+        total += versions[i]->pin_count;
+        if (total > EVD_LIMIT_COMPARED_ANSWERS)
+            return evd_size_exceeded(arena, EVD_LIMIT_COMPARED_ANSWERS, "answers in a comparison");
+        EVD_WANT(call, PIN_MAP, inputs.items[i], &answers[i].map);
+    }
+    if (newest == NULL) return evd_ok();
+    if (comparison->definition == NULL ||
+        !evd_uuid_equal(evd_definition_version(comparison->definition)->base.id, newest->form_version))
+        evd_reader_want_definition(call, newest->form_version, &comparison->definition);
+    evd_reader_fetch(call);
+    if (comparison->definition == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    comparison->task = evd_task_id(newest->study, newest->form);
+    comparison->candidates = EVD_NEW_ARRAY(arena, struct evd_candidate, inputs.count);
+    for (size_t i = 0; i < inputs.count; i++) {
+        evd_answers_read(call, &answers[i]);
+        if (answers[i].map == NULL || !evd_answers_are_whole(&answers[i])) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        comparison->candidates[comparison->candidate_count++] = (struct evd_candidate){
+            .author = versions[i]->author, .revisions = answers[i].revisions, .count = answers[i].pins.count};
+    }
+    return evd_outcome_of(evd_definition_is_renderable(comparison->definition) ? EVD_OK
+                                                                               : EVD_FORM_VERSION_NOT_RENDERABLE);
+}

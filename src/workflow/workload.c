@@ -1,0 +1,110 @@
+/* A reviewer's claims and unfinished sessions: their limit, and their release when the reviewer is removed. */
+#include "evidenced/workflow/workload.h"
+
+#include "evidenced/domain/claim.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/outcomes.h"
+#include "evidenced/workflow/review.h"
+
+static size_t unfinished_sessions(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules) {
+    if (rules->form == NULL) return 0;
+    const struct evd_value equal[] = {
+        {.kind = EVD_VALUE_UUID, .uuid = reviewer},
+        {.kind = EVD_VALUE_TEXT,
+         .text = evd_name_text(&evd_names_session_state, evd_name_of(EVD_SESSION_SAVED_INCOMPLETE))},
+        {.kind = EVD_VALUE_UUID, .uuid = rules->form->base.id}};
+    struct evd_scan scan = {.index = EVD_INDEX_sessions_of_author,
+                            .equal = equal,
+                            .equal_count = 3,
+                            .limit = (size_t)rules->settings->max_unfinished};
+    const struct evd_form_session *const *sessions;
+    for (size_t count;; scan.limit *= 2) {
+        size_t unfinished = 0;
+        evd_reader_scan(call, &scan, &sessions, &count);
+        for (size_t i = 0; i < count; i++)
+            unfinished += !sessions[i]->is_set_aside;
+        if (count < scan.limit || unfinished >= (size_t)rules->settings->max_unfinished) return unfinished;
+    }
+}
+
+static bool is_live(const struct evd_call *call, const struct evd_claim *claim) {
+    return claim != NULL && claim->expires_at > call->now_ms;
+}
+
+static bool is_at_limit(struct evd_call *call, const struct evd_workload *workload, evd_uuid reviewer,
+                        const struct evd_stage_rules *rules) {
+    const struct evd_settings_version *settings = rules->settings;
+    size_t held = 0;
+    if (workload->claimed_count >= EVD_LIMIT_REVIEWER_CLAIMS) return true;
+    for (size_t i = 0; i < workload->claimed_count; i++) {
+        const struct evd_study *study = workload->claimed[i];
+        if (evd_uuid_equal(study->base.id, call->ids.study)) continue;
+        /* A corrected vote can take a claimed study out of the stage. The reviewer cannot finish it then. */
+        if (evd_screening_excluded_by_others(study, rules->profile, reviewer, evd_call_arena(call))) continue;
+        if (!evd_uuid_is_nil(settings->requires_include) &&
+            !evd_screening_includes(study, rules->required, evd_call_arena(call)))
+            continue;
+        held += is_live(call, evd_claim_find(study, settings->form, reviewer)) ||
+                is_live(call, evd_claim_find(study, settings->profile, reviewer));
+    }
+    /* Claims that pile up in a dependent stage must leave room for screening. */
+    if (held >= EVD_LIMIT_REVIEWER_CLAIMS / 4) return true;
+    return settings->max_unfinished > 0 &&
+           held + unfinished_sessions(call, reviewer, rules) >= (size_t)settings->max_unfinished;
+}
+
+struct evd_workload evd_workload_read(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules) {
+    const struct evd_reviewer_queue *stored, fresh = {.base.id = evd_membership_id(call->ids.project, reviewer)};
+    EVD_WANT(call, REVIEWER_QUEUE, fresh.base.id, &stored);
+    evd_reader_fetch(call);
+    struct evd_workload workload = {.queue = EVD_CHANGE(call, reviewer_queue, stored == NULL ? &fresh : stored)};
+    workload.claimed_count = evd_claimed_studies_read(call, stored, reviewer, &workload.claimed);
+    workload.queue->claimed = (struct evd_uuids){EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, workload.claimed_count),
+                                                 workload.claimed_count};
+    for (size_t i = 0; i < workload.claimed_count; i++)
+        workload.queue->claimed.items[i] = workload.claimed[i]->base.id;
+    workload.at_limit = rules != NULL && is_at_limit(call, &workload, reviewer, rules);
+    return workload;
+}
+
+void evd_workload_write(struct evd_call *call, const struct evd_workload *workload, evd_uuid claimed) {
+    if (!evd_uuid_is_nil(claimed) && !evd_uuids_contain(workload->queue->claimed, claimed))
+        EVD_LIST_PUT(evd_call_arena(call), workload->queue->claimed, NULL, &claimed);
+    EVD_PUT_RECORD(call, reviewer_queue, workload->queue);
+}
+
+struct evd_outcome evd_workload_refuse(const struct evd_workload *workload) {
+    if (!workload->at_limit) return evd_ok();
+    return evd_refused(EVD_REASON_ADMISSION,
+                       EVD_TEXT("You have reached the limit of unfinished studies. Finish or leave one first."));
+}
+
+struct evd_revocation *evd_revocation_read(struct evd_call *call, const struct evd_membership *before,
+                                           struct evd_texts roles) {
+    if (before == NULL || !evd_authority_has(before, EVD_CAN_EXTRACT) ||
+        evd_authority_has(&(struct evd_membership){.roles = roles}, EVD_CAN_EXTRACT))
+        return NULL;
+    struct evd_revocation *revocation = EVD_NEW(evd_call_arena(call), struct evd_revocation);
+    struct evd_workload held = evd_workload_read(call, before->investigator, NULL);
+    *revocation = (struct evd_revocation){.reviewer = before->investigator, .workload = held};
+    if (held.claimed_count > 0)
+        revocation->updates = evd_study_updates_read(call, evd_workflow_read(call), held.claimed, held.claimed_count);
+    return revocation;
+}
+
+void evd_revocation_write(struct evd_call *call, const struct evd_revocation *revocation) {
+    if (revocation == NULL) return;
+    for (size_t i = 0; i < revocation->workload.claimed_count; i++) {
+        const struct evd_study_update *update = &revocation->updates[i];
+        const struct evd_canonical_summary *stored = evd_summary_of(update->before);
+        if (update->before->bulk_lock != NULL) continue; /* that claim ends with its lease */
+        for (size_t at = 0; at < stored->claims.count; at++)
+            evd_claim_release(update->study, stored->claims.items[at].scope, revocation->reviewer,
+                              evd_call_arena(call));
+        evd_study_update_write(call, update);
+    }
+    EVD_PUT_RECORD(call, reviewer_queue, revocation->workload.queue);
+}
