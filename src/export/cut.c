@@ -34,11 +34,7 @@ struct evd_study_batch evd_study_batch_read(struct evd_call *call, struct evd_st
 }
 
 size_t evd_export_scan_all(struct evd_call *call, enum evd_index_number index, void *ret_records) {
-    for (struct evd_scan scan = {.index = index, .limit = EVD_LIMIT_PAGE_DEFAULT};; scan.limit *= 4) {
-        size_t count;
-        evd_reader_scan(call, &scan, ret_records, &count);
-        if (count < scan.limit) return count;
-    }
+    return evd_reader_scan_all(call, (struct evd_scan){.index = index, .limit = EVD_LIMIT_PAGE_DEFAULT}, ret_records);
 }
 
 struct search_page {

@@ -202,6 +202,14 @@ void evd_reader_fetch(struct evd_call *call) {
     if (!reads->admitted) evd_attempt_admit(call);
 }
 
+size_t evd_reader_scan_all(struct evd_call *call, struct evd_scan scan, void *ret_records) {
+    assert(scan.limit > 0 && scan.skip == 0);
+    for (size_t count;; scan.limit *= 4) {
+        evd_reader_scan(call, &scan, ret_records, &count);
+        if (count < scan.limit) return count;
+    }
+}
+
 struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call) {
     evd_reader_fetch(call);
     assert(call->reads->definition_count == 0); /* a jump releases only the innermost scope's */

@@ -3,21 +3,13 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/reader.h"
 
-static const struct evd_form *const *read_heads(struct evd_call *call, size_t *ret_count) {
-    enum { FIRST_LIMIT = 64 };
-    const struct evd_form *const *heads;
-    struct evd_scan scan = {.index = EVD_INDEX_forms, .limit = FIRST_LIMIT};
-    evd_reader_fetch(call);
-    for (;; scan.limit *= 4) {
-        evd_reader_scan(call, &scan, &heads, ret_count);
-        if (*ret_count < scan.limit) return heads;
-    }
-}
+enum { USUAL_FORMS = 64 };
 
 struct evd_published_forms evd_published_forms_read(struct evd_call *call) {
     struct evd_arena *arena = evd_call_arena(call);
-    size_t count;
-    const struct evd_form *const *heads = read_heads(call, &count);
+    const struct evd_form *const *heads;
+    evd_reader_fetch(call);
+    size_t count = evd_reader_scan_all(call, (struct evd_scan){.index = EVD_INDEX_forms, .limit = USUAL_FORMS}, &heads);
     const struct evd_form_version **versions = EVD_NEW_ARRAY(arena, const struct evd_form_version *, count);
     for (size_t i = 0; i < count; i++) {
         evd_uuid id = evd_form_version_id(call->ids.project, heads[i]->base.id, heads[i]->published_seq);

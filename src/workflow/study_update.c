@@ -16,12 +16,9 @@ enum { USUAL_STAGES = 32 };
 const struct evd_workflow *evd_workflow_read(struct evd_call *call) {
     struct evd_workflow *workflow = EVD_NEW(evd_call_arena(call), struct evd_workflow);
     const struct evd_stage *const *stages;
-    size_t count;
     evd_reader_fetch(call);
-    for (struct evd_scan scan = {.index = EVD_INDEX_stages, .limit = USUAL_STAGES};; scan.limit *= 4) {
-        evd_reader_scan(call, &scan, &stages, &count);
-        if (count < scan.limit) break;
-    }
+    size_t count =
+        evd_reader_scan_all(call, (struct evd_scan){.index = EVD_INDEX_stages, .limit = USUAL_STAGES}, &stages);
     workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
     for (size_t i = 0; i < count; i++) {
         struct evd_stage_rules *rules = &workflow->stages[i];

@@ -19,15 +19,12 @@ static size_t unfinished_sessions(struct evd_call *call, evd_uuid reviewer, cons
     struct evd_scan scan = {.index = EVD_INDEX_sessions_of_author,
                             .equal = equal,
                             .equal_count = 3,
-                            .limit = (size_t)rules->settings->max_unfinished};
+                            .limit = (size_t)rules->settings->max_unfinished + 1};
     const struct evd_form_session *const *sessions;
-    for (size_t count;; scan.limit *= 2) {
-        size_t unfinished = 0;
-        evd_reader_scan(call, &scan, &sessions, &count);
-        for (size_t i = 0; i < count; i++)
-            unfinished += !sessions[i]->is_set_aside;
-        if (count < scan.limit || unfinished >= (size_t)rules->settings->max_unfinished) return unfinished;
-    }
+    size_t count = evd_reader_scan_all(call, scan, &sessions), unfinished = 0;
+    for (size_t i = 0; i < count; i++)
+        unfinished += !sessions[i]->is_set_aside;
+    return unfinished;
 }
 
 static bool is_live(const struct evd_call *call, const struct evd_claim *claim) {

@@ -43,6 +43,12 @@ struct evd_scan {
  * index's collection. */
 void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *ret_records, size_t *ret_count);
 
+/**
+ * Scan all of a range that is known to be small, and return the count. `scan.limit` is the usual size: a range that
+ * fills it is read again with a larger one.
+ */
+size_t evd_reader_scan_all(struct evd_call *call, struct evd_scan scan, void *ret_records);
+
 struct evd_reader_scope {
     struct evd_reads *outer;
     struct evd_arena_mark mark;

@@ -32,13 +32,11 @@ static void read_session(struct evd_call *call, evd_uuid session, struct history
     const struct evd_exposure *const *exposures;
     const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = session};
     struct evd_scan scan = {.index = EVD_INDEX_exposures_of_session, .equal = &id, .equal_count = 1, .limit = 1};
-    size_t exposed, count;
+    size_t exposed;
     evd_reader_scan(call, &scan, &exposures, &exposed);
     scan.index = EVD_INDEX_versions_of_session;
-    for (scan.limit = USUAL_VERSIONS;; scan.limit *= 4) {
-        evd_reader_scan(call, &scan, &versions, &count);
-        if (count < scan.limit) break;
-    }
+    scan.limit = USUAL_VERSIONS;
+    size_t count = evd_reader_scan_all(call, scan, &versions);
     for (size_t i = 0; i < count; i++) {
         if (versions[i]->questioned || (exposed > 0 && versions[i]->seq >= exposures[0]->version_seq)) break;
         struct evd_submission submission = {versions[i]->author, versions[i]->base.stamp, versions[i]};
