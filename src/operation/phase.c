@@ -107,6 +107,7 @@ static void run_read(struct evd_call *call) {
     const struct evd_driven *driven = evd_step_of(call)->driven;
     struct run *run = EVD_CALL_STATE(call, run);
     run->plan = driven->plan;
+    run->step.retries = evd_step_of(call)->retries;
     EVD_WANT(call, OPERATION, call->ids.operation, &run->operation);
     EVD_WANT(call, OPEN_OPERATION, call->ids.operation, &run->open);
     EVD_WANT(call, OPERATION_SCOPE, driven->stand.scope, &run->scope);
@@ -166,6 +167,7 @@ static void run_derive(struct evd_call *call) {
     operation->next_batch++;
     operation->state = encode_state(call, run->plan, run->step.state);
     EVD_REPLACE_RECORD(call, operation, operation);
+    evd_step_of(call)->pause_ms = run->step.pause_ms;
     evd_step_of(call)->after = evd_operation_stand_of(operation);
 }
 

@@ -33,7 +33,7 @@ static struct evd_value value_of(const struct evd_field *field, const struct evd
 void evd_sweep_read(struct evd_call *call, struct evd_phase_step *step, struct evd_scan scan) {
     const struct evd_sweep_cursor *cursor = step->operation->cursor;
     struct evd_value after[EVD_STORE_INDEX_PATHS] = {0};
-    unsigned failures = call->attempts_charged + evd_step_of(call)->retries;
+    unsigned failures = call->attempts_charged + step->retries;
     scan.limit >>= failures < MOST_HALVINGS ? failures : MOST_HALVINGS;
     if (scan.limit == 0) scan.limit = 1;
     step->scan = scan;
@@ -81,7 +81,7 @@ bool evd_sweep_advance(struct evd_call *call, struct evd_phase_step *step, size_
     }
     bool is_clean = cursor->changed == 0 && cursor->deferred == 0;
     operation->result->deferred = cursor->deferred;
-    if (cursor->deferred > 0) evd_step_of(call)->pause_ms = DEFERRED_PAUSE_MS;
+    if (cursor->deferred > 0) step->pause_ms = DEFERRED_PAUSE_MS;
     *cursor = (struct evd_sweep_cursor){.pass = cursor->pass + 1};
     return is_clean;
 }

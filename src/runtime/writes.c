@@ -2,6 +2,7 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -68,4 +69,17 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
     struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
     *add(call) =
         (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after, .was_read = true};
+}
+
+void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor) {
+    assert(!evd_command_is_ledgered(call->command));
+    /* A step has no request. The digest only has to differ from that of any request that reuses the id. */
+    struct evd_sha256 digest = evd_sha256_of(step_id.bytes, sizeof step_id.bytes);
+    struct evd_command_ledger entry = {.base.id = evd_ledger_id(call->ids.project, step_id),
+                                       .command = evd_text_from(name),
+                                       .command_id = step_id,
+                                       .caller = actor,
+                                       .digest = {(const char *)digest.bytes, sizeof digest.bytes},
+                                       .receipt = EVD_TEXT("{}")};
+    EVD_INSERT_RECORD(call, command_ledger, &entry);
 }

@@ -22,6 +22,8 @@ struct evd_phase_step {
     void *reads;                     /* for the phase's own use */
     const void *const *records;      /* the batch of evd_sweep_read */
     size_t count;
+    unsigned retries; /* how often this step was refused with a retryable outcome */
+    int64_t pause_ms; /* set by derive: wait this long before the next step */
     /* Private to the operation module. */
     struct evd_scan scan;
     size_t last_count; /* the count that ends the pass; SIZE_MAX when more records may follow */

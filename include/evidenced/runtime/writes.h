@@ -22,6 +22,12 @@ void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const
 /** Replace a record that was read in this attempt with this changed copy of it. */
 void evd_writes_replace(struct evd_call *call, const struct evd_type *type, struct evd_record *record);
 
+/**
+ * Enter an operation's step in the ledger under `step_id`, for a step that writes evidence: every decision and session
+ * version names the ledger entry that has its stamp.
+ */
+void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor);
+
 #define EVD_INSERT_RECORD(call, T, pointer)  evd_writes_insert((call), &evd_type_##T, &(pointer)->base)
 #define EVD_INSERT_ONCE(call, T, pointer)    evd_writes_insert_once((call), &evd_type_##T, &(pointer)->base)
 #define EVD_DELETE_RECORD(call, T, pointer)  evd_writes_delete((call), &evd_type_##T, &(pointer)->base)

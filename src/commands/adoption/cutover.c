@@ -195,18 +195,6 @@ static void convert_read(struct evd_call *call, struct evd_phase_step *step) {
     batch->updates = evd_study_updates_read(call, evd_workflow_read(call), batch->studies, step->count);
 }
 
-/* Every decision and version names a ledger entry with its stamp. */
-static void write_ledger(const struct evd_adoption *adoption) {
-    struct evd_sha256 digest = evd_sha256_of(adoption->command_id.bytes, sizeof adoption->command_id.bytes);
-    struct evd_command_ledger entry = {.base.id = evd_ledger_id(adoption->call->ids.project, adoption->command_id),
-                                       .command = EVD_TEXT("AdoptStudies"),
-                                       .command_id = adoption->command_id,
-                                       .caller = adoption->operation->requested_by,
-                                       .digest = {(const char *)digest.bytes, sizeof digest.bytes},
-                                       .receipt = EVD_TEXT("{}")};
-    EVD_INSERT_RECORD(adoption->call, command_ledger, &entry);
-}
-
 static bool convert_derive(struct evd_call *call, struct evd_phase_step *step) {
     const struct batch *batch = step->reads;
     const struct evd_adoption *adoption = &batch->adoption;
@@ -223,7 +211,8 @@ static bool convert_derive(struct evd_call *call, struct evd_phase_step *step) {
         (void)evd_claims_release_unusable(call, &batch->updates[i]);
         evd_study_update_write(call, &batch->updates[i]);
     }
-    if (step->count > 0) write_ledger(adoption);
+    if (step->count > 0)
+        evd_writes_record_step(call, "AdoptStudies", adoption->command_id, step->operation->requested_by);
     return evd_sweep_advance(call, step, unfinished, 0);
 }
 

@@ -85,7 +85,7 @@ static void start_read(struct evd_call *call) {
 }
 
 static struct evd_outcome start_refuse(struct evd_call *call) {
-    const struct evd_task_reads *read = call->state;
+    const struct evd_task_reads *read = &((const struct tasking *)call->state)->read;
     if (read->outcome.code != EVD_OK || renewed_generation(call) != 0)
         return evd_task_refuse_unclaimed(call, read, renewed_generation(call));
     return evd_task_refuse_editor(read->study, call->ids.form, call->caller, call->now_ms);
@@ -261,7 +261,7 @@ static struct evd_outcome release_refuse(struct evd_call *call) {
 }
 
 static void release_derive(struct evd_call *call) {
-    const struct evd_task_reads *read = call->state;
+    const struct evd_task_reads *read = &((const struct tasking *)call->state)->read;
     evd_notify(call, EVD_TASK_NOTICE(ASSIGNMENT_RELEASED, call->ids.study, call->ids.form), owner_of(call, read->task));
     read->task->claim = NULL;
     read->task->assignment = NULL;
@@ -296,7 +296,7 @@ static struct evd_outcome assign_refuse(struct evd_call *call) {
 
 static void assign_derive(struct evd_call *call) {
     const struct evd_assign_task_request *request = call->request;
-    const struct evd_task_reads *read = call->state;
+    const struct evd_task_reads *read = &((const struct tasking *)call->state)->read;
     struct evd_gold_task *task = read->task;
     int64_t duration_ms = (request->minutes == 0 ? DEFAULT_ASSIGNMENT_MINUTES : request->minutes) * EVD_MINUTE_MS;
     const struct evd_assignment assignment = {.assignee = request->assignee,

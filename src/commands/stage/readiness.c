@@ -38,7 +38,6 @@ static void readiness_read(struct evd_call *call) {
     state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     if (state->rules == NULL || !evd_authority_has(call->membership, call->command->needs)) return;
     state->operation = (struct evd_operation){.dry_run = true, .result = &state->result};
-    call->request = EVD_NEW(call->arena, struct evd_step); /* sweeps read its retry count */
     for (const struct evd_phase *phase = evd_plan_stage_completion.phases; phase->name != EVD_PHASE_APPLYING;)
         if (phase->name != EVD_PHASE_VERIFYING || check_batch(call, state, phase)) phase++;
 }
