@@ -53,3 +53,12 @@ bool evd_study_counts_session(const struct evd_study *study, const struct evd_fo
 bool evd_study_covers(const struct evd_study *study, evd_uuid id) {
     return evd_uuid_equal(study->base.id, id) || evd_uuids_contain(study->aliases, id);
 }
+
+bool evd_study_is_touched(const struct evd_study *study) {
+    /* Release 0.2.0 could raise the metadata version by several in one fill. */
+    bool was_only_filled = study->base.version == 1 + study->fill_writes + study->maintenance_sequence;
+    bool is_corrected = study->metadata_seq > study->fill_writes && !was_only_filled;
+    return is_corrected || study->event_count > 0 || study->aliases.count > 0 ||
+           study->external_decisions.count + study->external_values.count > 0 ||
+           (study->summary != NULL && study->summary->profiles.count > 0);
+}

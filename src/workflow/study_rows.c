@@ -113,7 +113,7 @@ static void fill_study(struct evd_study *study, struct evd_incoming_row *row) {
         return;
     }
     evd_study_set_fields(study, row->citation.record, fields);
-    study->metadata_seq++;
+    if (row->stored != NULL) study->metadata_seq = row->stored->metadata_seq + 1; /* once per write */
     row->citation.filled = fields;
 }
 

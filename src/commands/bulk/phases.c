@@ -160,7 +160,6 @@ static bool write_study(struct evd_call *call, struct evd_phase_step *step, size
     struct evd_study *study =
         evd_study_patched(batch->studies[at], restores ? change->before : change->after, evd_call_arena(call));
     if (!is_intact(call, study, restores ? change->before_hash : change->after_hash)) return false;
-    if (restores) study->maintenance_sequence += 2; /* the two writes cancel out, so the import can still be undone */
     /* The study holds its old identifiers too until its release, so nobody can take one that a rollback needs. */
     if (change->after->fields != 0)
         evd_identities_move(&batch->identities, restores || !frees_identifier(change) ? batch->studies[at] : NULL,

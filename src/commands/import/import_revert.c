@@ -131,8 +131,7 @@ static void empty_fields(struct evd_call *call, const struct evd_batch_undo *und
 }
 
 static bool is_touched(const struct evd_undone_study *study) {
-    const struct evd_study *stored = study->stored;
-    return study->has_session || stored->base.version != 1 + stored->fill_writes + stored->maintenance_sequence;
+    return study->has_session || evd_study_is_touched(study->stored);
 }
 
 static void remove_study(struct evd_call *call, const struct evd_undone_study *study) {
