@@ -207,29 +207,6 @@ void evd_jwk_done(struct evd_jwk *key) {
     if (key != NULL) EVP_PKEY_free(key->key);
 }
 
-/* Two unsigned numbers as an ASN.1 sequence: 32 bytes each make at most 70 bytes, so every length is one byte. */
-enum { DER_SIGNATURE_BYTES = 2 + 2 * (2 + 1 + P256_BYTES) };
-
-static size_t der_add(const uint8_t *number, uint8_t *out) {
-    size_t skip = 0;
-    while (skip < P256_BYTES - 1 && number[skip] == 0)
-        skip++;
-    size_t pad = number[skip] >> 7, size = pad + P256_BYTES - skip;
-    out[0] = 0x02;
-    out[1] = (uint8_t)size;
-    out[2] = 0;
-    memcpy(out + 2 + pad, number + skip, P256_BYTES - skip);
-    return 2 + size;
-}
-
-static size_t der_of(const uint8_t *signature, uint8_t der[DER_SIGNATURE_BYTES]) {
-    size_t size = der_add(signature, der + 2);
-    size += der_add(signature + P256_BYTES, der + 2 + size);
-    der[0] = 0x30;
-    der[1] = (uint8_t)size;
-    return 2 + size;
-}
-
 /* RFC 7518 §3.5: the salt is as long as the digest. */
 static bool use_pss(EVP_PKEY_CTX *context) {
     return EVP_PKEY_CTX_set_rsa_padding(context, RSA_PKCS1_PSS_PADDING) > 0 &&
@@ -251,9 +228,29 @@ static enum evd_jwk_signature verify(const struct evd_jwk *key, const char *dige
     return result;
 }
 
+/* A token has r and s side by side (RFC 7518 §3.4); OpenSSL expects them as DER. */
+static enum evd_jwk_signature verify_es256(const struct evd_jwk *key, struct evd_text message,
+                                           const uint8_t *signature) {
+    ECDSA_SIG *pair = ECDSA_SIG_new();
+    BIGNUM *r = BN_bin2bn(signature, P256_BYTES, NULL), *s = BN_bin2bn(signature + P256_BYTES, P256_BYTES, NULL);
+    uint8_t *der = NULL;
+    int der_bytes = 0;
+    if (pair != NULL && r != NULL && s != NULL && ECDSA_SIG_set0(pair, r, s) == 1) {
+        r = s = NULL; /* the pair owns them now */
+        der_bytes = i2d_ECDSA_SIG(pair, &der);
+    }
+    enum evd_jwk_signature result =
+        der_bytes > 0 ? verify(key, "SHA256", message, der, (size_t)der_bytes) : EVD_JWK_SIGNATURE_NO_MEMORY;
+    OPENSSL_free(der);
+    BN_free(r);
+    BN_free(s);
+    ECDSA_SIG_free(pair);
+    ERR_clear_error();
+    return result;
+}
+
 enum evd_jwk_signature evd_jwk_verify(const struct evd_jwk *key, struct evd_text message, const uint8_t *signature,
                                       size_t signature_bytes) {
-    uint8_t der[DER_SIGNATURE_BYTES] = {0};
     switch (key->algorithm) {
     case EVD_JWK_PS256:
     case EVD_JWK_RS256:
@@ -261,7 +258,7 @@ enum evd_jwk_signature evd_jwk_verify(const struct evd_jwk *key, struct evd_text
         return verify(key, "SHA256", message, signature, signature_bytes);
     case EVD_JWK_ES256:
         if (signature_bytes != 2 * P256_BYTES) return EVD_JWK_SIGNATURE_FAILS;
-        return verify(key, "SHA256", message, der, der_of(signature, der));
+        return verify_es256(key, message, signature);
     case EVD_JWK_EDDSA:
         if (signature_bytes != ED25519_SIGNATURE_BYTES) return EVD_JWK_SIGNATURE_FAILS;
         return verify(key, NULL, message, signature, signature_bytes);
