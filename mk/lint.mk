@@ -1,12 +1,12 @@
 # Linters, at zero findings. They check every source file that tools/lint/exempt does not list.
 
-CHECK_STAGES      += lint-cppcheck lint-eslint lint-prettier lint-tidy
+CHECK_STAGES      += lint-cppcheck lint-eslint lint-prettier lint-shellcheck lint-tidy
 CHECK_FULL_STAGES += lint-clang-analyzer lint-analyzer
 
-.PHONY: lint lint-tidy lint-cppcheck lint-eslint lint-prettier format-web analyze lint-clang-analyzer lint-analyzer
+.PHONY: lint lint-tidy lint-cppcheck lint-eslint lint-prettier lint-shellcheck format-web analyze lint-clang-analyzer lint-analyzer
 
-## make lint            clang-tidy, cppcheck, eslint and Prettier
-lint: lint-tidy lint-cppcheck lint-eslint lint-prettier
+## make lint            clang-tidy, cppcheck, eslint, Prettier and shellcheck
+lint: lint-tidy lint-cppcheck lint-eslint lint-prettier lint-shellcheck
 
 ## make analyze         the path-sensitive analyzers of clang and gcc (slow)
 analyze: lint-clang-analyzer lint-analyzer
@@ -76,6 +76,14 @@ lint-prettier: tools/lint/node_modules/.package-lock.json
 format: format-web
 format-web: tools/lint/node_modules/.package-lock.json
 	@$(PRETTIER) --write web
+
+# A script is a file whose first line names a shell.
+SCRIPTS = $(shell find .ci api bin debian deploy examples mk systemd tests tools -name node_modules -prune -o -type f -exec \
+                      awk '/^.!.*[\/ ](ba)?sh( |$$)/ { print FILENAME } { nextfile }' {} +)
+
+lint-shellcheck:
+	@echo '  SHELLCHECK'
+	@shellcheck $(filter-out $(strip $(LINT_EXEMPT)),$(SCRIPTS))
 
 -include $(LINT_SRCS:%.c=$(LINT)/tidy/%.d) $(PRODUCT_SRCS:%.c=$(LINT)/clang-analyzer/%.d) \
          $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d)
