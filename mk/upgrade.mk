@@ -1,45 +1,51 @@
-# Upgrade tests: the previous release, built from the git history, writes data and this build continues with it.
-# RELEASED_BIN=DIRECTORY uses an existing build of the release instead.
+# Upgrade tests: each release, built from the git history, writes data and this build continues with it.
+# RELEASES_DIR=DIRECTORY uses existing builds, as DIRECTORY/VERSION/evidenced. UPGRADE_FROM=VERSION chooses releases.
 
-RELEASED_COMMIT = cc44b13
-RELEASED_TREE   = $(BUILD)/released/$(RELEASED_COMMIT)
-RELEASED_BIN   ?= $(RELEASED_TREE)/build/release
+# tests/http/support/upgrade.ts lists the same versions.
+RELEASES     = 0.1.0 0.2.0
+COMMIT_0.1.0 = cc44b13
+COMMIT_0.2.0 = dd30511
+
+RELEASES_DIR ?= $(BUILD)/released
+UPGRADE_FROM ?= $(RELEASES)
 
 CHECK_STAGES      += check-upgrade check-upgrade-mongodb
 CHECK_FULL_STAGES += check-mixed-fleet
 
 .PHONY: check-upgrade check-upgrade-mongodb check-mixed-fleet
 
-$(RELEASED_TREE)/build/release/evidenced:
-	@if ! $(PKG_CONFIG) --atleast-version=1 libmicrohttpd && git cat-file -e $(RELEASED_COMMIT) 2>/dev/null; then \
-	    echo '  BUILD $(RELEASED_COMMIT)' && mkdir -p $(RELEASED_TREE) && \
-	    git archive $(RELEASED_COMMIT) | tar -x -C $(RELEASED_TREE) && \
-	    MAKEFLAGS= $(MAKE_COMMAND) -C $(RELEASED_TREE) -j $(JOBS) BUILD=build PROFILE=release CC='$(CCACHE) $(CC)' \
-	        CFLAGS='-O0 -g0 -w' build/release/evidenced >/dev/null; \
+# Without optimisation or debug information, because the build takes longer than the tests.
+# The tests of a release that cannot be built count as skipped.
+$(RELEASES_DIR)/%/evidenced:
+	@if [ $* = 0.1.0 ] && $(PKG_CONFIG) --atleast-version=1 libmicrohttpd; then \
+	    echo 'skipped: release $* crashes with libmicrohttpd 1.0 or later'; \
+	elif ! git cat-file -e $(COMMIT_$*) 2>/dev/null; then \
+	    echo 'skipped: release $* needs commit $(COMMIT_$*) (git fetch --unshallow) or RELEASES_DIR'; \
+	else \
+	    echo '  BUILD release $*' && mkdir -p $(@D)/tree && git archive $(COMMIT_$*) | tar -x -C $(@D)/tree && \
+	    MAKEFLAGS= $(MAKE_COMMAND) -C $(@D)/tree -j $(JOBS) BUILD=build PROFILE=release CCACHE= CC='$(CCACHE) $(CC)' \
+	        CFLAGS='-O0 -g0 -w' LDFLAGS='$(LDFLAGS_test)' build/release/evidenced >/dev/null && \
+	    mv $(@D)/tree/build/release/evidenced $@ && rm -r $(@D)/tree; \
 	fi
 
 # $(call upgrade-tests,FOLDER,WRAPPER). The stage counts as skipped unless the tests run and replace its totals.
 define upgrade-tests
 @mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)
-@if $(PKG_CONFIG) --atleast-version=1 libmicrohttpd && [ '$(origin RELEASED_BIN)' = file ]; then \
-    echo 'skipped: $@ runs release $(RELEASED_COMMIT), which crashes with libmicrohttpd 1.0 or later'; \
-elif [ ! -x $(RELEASED_BIN)/evidenced ]; then \
-    echo 'skipped: $@ needs commit $(RELEASED_COMMIT) (git fetch --unshallow) or RELEASED_BIN'; \
-else \
-    NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) RELEASED_BIN=$(abspath $(RELEASED_BIN)) \
+@if $(foreach release,$(UPGRADE_FROM),[ -x $(RELEASES_DIR)/$(release)/evidenced ] ||) false; then \
+    NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) RELEASES_DIR=$(abspath $(RELEASES_DIR)) UPGRADE_FROM='$(UPGRADE_FROM)' \
         $2 tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(CLIENT)/$1; \
 fi
 endef
 
-check-upgrade check-upgrade-mongodb check-mixed-fleet: $(RELEASED_BIN)/evidenced $(CLIENT)/compiled $(PROGRAMS)
+check-upgrade check-upgrade-mongodb check-mixed-fleet: $(UPGRADE_FROM:%=$(RELEASES_DIR)/%/evidenced) $(CLIENT)/compiled $(PROGRAMS)
 
-## make check-upgrade   continue with data written by the previous release; also check-upgrade-mongodb (PROFILE=test)
+## make check-upgrade   continue with data written by each release; also check-upgrade-mongodb (PROFILE=test)
 check-upgrade:
 	$(call upgrade-tests,upgrade)
 
 check-upgrade-mongodb: mongodb-tool
 	$(call upgrade-tests,upgrade,$(ON_MONGODB))
 
-## make check-mixed-fleet   run beside the previous release on one MongoDB (PROFILE=test)
+## make check-mixed-fleet   run beside each release on one MongoDB (PROFILE=test)
 check-mixed-fleet: mongodb-tool
 	$(call upgrade-tests,upgrade/fleet,$(ON_MONGODB))

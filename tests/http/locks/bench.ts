@@ -159,7 +159,7 @@ async function alternate(sides: { steps: Step[]; samples: Sample[] }[]): Promise
 
 /** Saves without a home map, relative to the release before locks if RELEASED_BIN names an optimised build of it. */
 async function locksOff(daemon: Daemon): Promise<void> {
-  const released = process.env['RELEASED_BIN'] === undefined ? null : await Daemon.start({}, {}, true);
+  const released = process.env['RELEASED_BIN'] === undefined ? null : await Daemon.start({}, {}, process.env['RELEASED_BIN']);
   const now = await savers([daemon]), before = released && await savers([released]);
   await alternate(before === null ? [now] : [before, now]);
   summarise('lock-off-save', now.samples, before && summarise('lock-off-save-released', before.samples));

@@ -77,8 +77,8 @@ export class Daemon {
   #run: Run | undefined;
   api = '';
   admin = '';
-  /** Whether it runs the previous release, from RELEASED_BIN. Takes effect at the next start. */
-  released = false;
+  /** The directory of the released daemon to run instead of this build. Takes effect at the next start. */
+  released: string | null = null;
 
   private constructor(options: Record<string, string>) {
     directories.add(this.#directory);
@@ -91,7 +91,7 @@ export class Daemon {
   }
 
   /** A fresh one that listens. Options as the daemon's flags, without the dashes. */
-  static async start(options: Record<string, string> = {}, environment: Record<string, string> = {}, released = false): Promise<Daemon> {
+  static async start(options: Record<string, string> = {}, environment: Record<string, string> = {}, released: string | null = null): Promise<Daemon> {
     const daemon = new Daemon(options);
     daemon.released = released;
     await daemon.restart(environment);
@@ -106,7 +106,7 @@ export class Daemon {
   /** Run again on the same data, on other ports unless `overrides` names them. */
   async restart(environment: Record<string, string> = {}, overrides: Record<string, string> = {}): Promise<void> {
     const flags = Object.entries({ ...this.#options, ...overrides }).flatMap(([name, value]) => [`--${name}`, value]);
-    const run = new Run(this.released ? process.env['RELEASED_BIN']! : programs, flags, environment);
+    const run = new Run(this.released ?? programs, flags, environment);
     run.told = environment['EVIDENCED_CRASH_AT'] !== undefined;
     this.#run = run;
     const { api_port: apiPort, admin_port: adminPort } = await run.logged('listening');

@@ -1,21 +1,37 @@
-// Runs the previous release, so that a test can write data with it and continue with this build.
+// Runs a release, so that a test can write data with it and continue with this build.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import type { TestContext } from 'node:test';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
 import { Daemon } from './daemon.js';
 import type { Review } from './review.js';
 
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
-/** A database that no other test has used, so it has none of this build's indexes. */
-export const newDatabase = () => `${process.env['EVIDENCED_TEST_MONGODB_PREFIX'] ?? ''}${randomUUID()}`;
+/** mk/upgrade.mk builds these. */
+export const releases = ['0.1.0', '0.2.0'] as const;
+export type Release = (typeof releases)[number];
 
-/** A daemon of the previous release on an empty store. It is removed when the test ends. */
-export async function startReleased(context: TestContext, database = newDatabase()): Promise<Daemon> {
-  const store = onMongoDB ? process.env['MONGODB_URI']!.replace(/^([^/]*\/\/[^/?]*)[^?]*/, `$1/${database}`) : 'embedded';
-  const daemon = await Daemon.start({ store }, {}, true);
-  context.after(() => daemon.done());
-  return daemon;
+/** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */
+type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };
+type Options = { from?: readonly Release[]; skip?: boolean; timeout?: number };
+
+/** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */
+export function testUpgrade(name: string, { from = releases, skip = false, ...options }: Options, run: (start: Start) => Promise<void>): void {
+  const chosen: readonly string[] = process.env['UPGRADE_FROM']?.split(' ') ?? releases;
+  for (const release of from.filter(one => chosen.includes(one))) {
+    const directory = join(process.env['RELEASES_DIR'] ?? 'build/released', release);
+    const missing = !existsSync(join(directory, 'evidenced')) && `release ${release} is not built`;
+    test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async context => {
+      // No other test has used this database, so it has none of this build's indexes.
+      const database = `${process.env['EVIDENCED_TEST_MONGODB_PREFIX'] ?? ''}${randomUUID()}`;
+      const store = onMongoDB ? process.env['MONGODB_URI']!.replace(/^([^/]*\/\/[^/?]*)[^?]*/, `$1/${database}`) : 'embedded';
+      const daemon = await Daemon.start({ store }, {}, directory);
+      context.after(() => daemon.done());
+      await run({ daemon, release, database, context });
+    });
+  }
 }
 
 export async function stop(daemon: Daemon): Promise<void> {
@@ -26,7 +42,7 @@ export async function stop(daemon: Daemon): Promise<void> {
 /** Stops the daemon and starts this build on its data. Existing callers follow it. */
 export async function upgrade(daemon: Daemon): Promise<void> {
   await stop(daemon);
-  daemon.released = false;
+  daemon.released = null;
   await daemon.restart();
 }
 

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { External } from '../support/adoption.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('answers are adopted beside a session of the previous release', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon);
+testUpgrade('answers are adopted beside a session of a release', {}, async ({ daemon }) => {
+  const review = await Review.ready(daemon);
   const ada = await review.member('reviewer'), ben = await review.member('reviewer');
   await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
   await upgrade(daemon);

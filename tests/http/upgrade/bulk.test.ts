@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { bulkUpdate, contents, undoUpdate } from '../support/bulk.js';
 import { Review } from '../support/review.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('studies of the previous release can be updated in bulk and restored', async context => {
-  const daemon = await startReleased(context), review = await Review.create(daemon);
+testUpgrade('studies of a release can be updated in bulk and restored', {}, async ({ daemon }) => {
+  const review = await Review.create(daemon);
   await review.addStudies([{ doi: '10.1/a' }, { doi: '10.1/b' }]);
   await upgrade(daemon);
   const original = await contents(review);

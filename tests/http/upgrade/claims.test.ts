@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('a project of the previous release offers its open studies and lists unfinished work', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon, 6, { target: 1 });
+testUpgrade('a project of a release offers its open studies and lists unfinished work', {}, async ({ daemon }) => {
+  const review = await Review.ready(daemon, 6, { target: 1 });
   const ada = await review.member('reviewer'), ben = await review.member('reviewer');
   const [completed, unfinished, ...open] = review.studies, answers = review.body({ randomised: false });
   await body(ada.post(`${review.session(completed)}/complete`, answers));

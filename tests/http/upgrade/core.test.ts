@@ -1,12 +1,11 @@
-// Data written by the previous release stays readable and writable.
+// Data written by a release stays readable and writable.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { test } from 'node:test';
 import { asOperator, newKey } from '../support/caller.js';
 import { Review } from '../support/review.js';
-import { onMongoDB, startReleased, stop, upgrade, verified } from '../support/upgrade.js';
+import { onMongoDB, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 /** Objects may have gained members. Everything else must be equal. */
 function assertContains(actual: any, expected: any, where: string): void {
@@ -17,8 +16,7 @@ function assertContains(actual: any, expected: any, where: string): void {
   }
 }
 
-test('reads, exports, receipts and unfinished work survive the upgrade', async context => {
-  const daemon = await startReleased(context);
+testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', {}, async ({ daemon }) => {
   const review = await Review.ready(daemon, 200);
   const ada = await review.member('reviewer'), ben = await review.member('reviewer');
   const { tab, ids } = await review.worked(ada, { screening: false });
@@ -59,20 +57,27 @@ test('reads, exports, receipts and unfinished work survive the upgrade', async c
 });
 
 if (!onMongoDB) {
-  test('the store of a killed release is upgraded, and the release then refuses to open it', async context => {
-    const daemon = await startReleased(context);
+  testUpgrade('the store of a killed release is upgraded, and the release then refuses to open it', { from: ['0.1.0'] }, async ({ daemon }) => {
     const review = await Review.ready(daemon, 200);
+    const { released } = daemon;
     await daemon.kill();
-    daemon.released = false;
+    daemon.released = null;
     await Promise.all([daemon.restart(), daemon.logged('index-built')]);
     assert.equal((await verified(review))['studies'], 200);
     await stop(daemon);
-    daemon.released = true;
+    daemon.released = released;
     await assert.rejects(daemon.restart(), /written by a newer version/);
   });
 
-  test('this build restores a backup made by the release', async context => {
-    const daemon = await startReleased(context);
+  testUpgrade('the store of a killed release is recovered', { from: ['0.2.0'] }, async ({ daemon }) => {
+    const review = await Review.ready(daemon, 200);
+    await daemon.kill();
+    daemon.released = null;
+    await daemon.restart();
+    assert.equal((await verified(review))['studies'], 200);
+  });
+
+  testUpgrade('this build restores a backup made by the release', {}, async ({ daemon }) => {
     const review = await Review.ready(daemon, 3);
     const data = dirname(daemon.control), directory = join(data, 'backup');
     assert.equal((await asOperator(daemon, 'POST', '/v1/operator/backup', { directory })).status, 200);
@@ -80,7 +85,7 @@ if (!onMongoDB) {
     await stop(daemon);
     rmSync(join(data, 'store'), { recursive: true });
     execFileSync(join(process.env['EVIDENCED_BIN']!, 'evidencectl'), ['restore', directory, '--data', data], { env: {} });
-    daemon.released = false;
+    daemon.released = null;
     await daemon.restart();
     assert.equal((await verified(review))['studies'], 3);
   });

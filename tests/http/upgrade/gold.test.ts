@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { approve, choose, reconcile, taskPath } from '../support/gold.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('extractions of the previous release become tasks and gold', { timeout: 120_000 }, async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon, 2);
+testUpgrade('extractions of a release become tasks and gold', { timeout: 120_000 }, async ({ daemon, context }) => {
+  const review = await Review.ready(daemon, 2);
   for (const differs of [true, false]) {
     const person = await review.member('reviewer');
     for (const [at, study] of review.studies.entries()) await body(person.post(`${review.session(study)}/complete`, review.body({ randomised: differs && at === 0 })));

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { until } from '../locks/cluster.js';
 import { Caller, newKey } from '../support/caller.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('a person joins a project of the previous release and finds its studies', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon), ada = new Caller(daemon), secret = newKey();
+testUpgrade('a person joins a project of a release and finds its studies', {}, async ({ daemon }) => {
+  const review = await Review.ready(daemon), ada = new Caller(daemon), secret = newKey();
   await review.addStudies(Array.from({ length: 250 }, (_, i) => ({ title: `Aspirin ${i}`, doi: `10.1/x${i}` })));
   await upgrade(daemon);
   await body(review.admin.post(`${review.path}/invitations`, { secret, roles: ['reviewer'] }));

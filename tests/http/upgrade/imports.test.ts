@@ -1,11 +1,9 @@
-// Matching, citations and undo work on studies that the previous release imported.
+// Matching, citations and undo work on studies that release 0.1.0 imported.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { Review } from '../support/review.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('importing an old file again recovers what was lost, and undo restores the old state', async context => {
-  const daemon = await startReleased(context);
+testUpgrade('importing an old file again recovers what was lost, and undo restores the old state', { from: ['0.1.0'] }, async ({ daemon }) => {
   const review = await Review.create(daemon, 'Old imports'), { admin, path } = review;
   const text = 'title,doi,pages\nWalking,10.5555/s,1\nSleep,10.5555/s,2\nEditorial,,3\n';
   const send = async (file: string) => (await admin.finish(`${path}/imports?source=Embase`, { text: file, headers: { 'Content-Type': 'text/csv' } })).json;

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { lock, retitle } from '../support/locks.js';
 import { Review } from '../support/review.js';
-import { onMongoDB, startReleased, upgrade, verified } from '../support/upgrade.js';
+import { onMongoDB, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('a study from the previous release can be locked and written under the lock', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon);
+testUpgrade('a study from a release can be locked and written under the lock', {}, async ({ daemon }) => {
+  const review = await Review.ready(daemon);
   const study = `${review.path}/studies/${review.studies[0]}`;
   await upgrade(daemon);
   if (onMongoDB) await assert.rejects(lock(review.admin, study), /noHomeMap/);

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { answers, find, merge, paper, read, split } from '../support/merging.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('studies of the previous release can be deduplicated, merged and split', { timeout: 120_000 }, async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon, 2), [a, b] = review.studies as [string, string];
+testUpgrade('studies of a release can be deduplicated, merged and split', { timeout: 120_000 }, async ({ daemon }) => {
+  const review = await Review.ready(daemon, 2), [a, b] = review.studies as [string, string];
   await review.addStudies([paper(1), paper(1)]);
   for (const study of [a, b]) await body((await review.member('reviewer')).post(`${review.session(study)}/complete`, review.body({ randomised: false })));
   await upgrade(daemon);

@@ -4,10 +4,10 @@ import { until } from '../locks/cluster.js';
 import { Daemon } from '../support/daemon.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, stop, upgrade, verified } from '../support/upgrade.js';
+import { stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('the progress of a project of the previous release is counted without a request for it', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon, 600, { target: 1 });
+testUpgrade('the progress of a project of a release is counted without a request for it', {}, async ({ daemon }) => {
+  const review = await Review.ready(daemon, 600, { target: 1 });
   const ada = await review.member('reviewer'), answers = review.body({ randomised: false });
   await body(ada.post(`${review.session()}/complete`, answers));
   await upgrade(daemon);

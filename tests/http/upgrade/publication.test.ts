@@ -1,12 +1,11 @@
-// A project of the previous release takes a second publication and keeps the answers its forms already share.
+// A project of release 0.1.0 takes a second publication and keeps the answers its forms already share.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { posted, republish, summary } from '../support/publishing.js';
 import { questions, Review } from '../support/review.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('an old form is published again, and its stage completed', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon), ada = await review.member('reviewer');
+testUpgrade('an old form is published again, and its stage completed', { from: ['0.1.0'] }, async ({ daemon }) => {
+  const review = await Review.ready(daemon), ada = await review.member('reviewer');
   const other = await review.addForm({ target: 1 }, [{ id: 'randomised', label: 'Confounding?', kind: 'boolean' }]);
   const done = await posted(ada, `${review.session()}/complete`, review.body({ randomised: false }));
   await upgrade(daemon);

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { expectFlow, importCsv } from '../support/flow.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { startReleased, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-test('the flow and the agreement cover imports and answers of the previous release', async context => {
-  const daemon = await startReleased(context), review = await Review.ready(daemon);
+testUpgrade('the flow and the agreement cover imports and answers of a release', {}, async ({ daemon }) => {
+  const review = await Review.ready(daemon);
   await importCsv(review, 'pmid,year\n1,2020\n1,2020\n2,2020\n,2020\n', '?skipRefused=true&source=Embase');
   for (const randomised of [true, false]) await body((await review.member('reviewer')).post(`${review.session()}/complete`, review.body({ randomised })));
   await upgrade(daemon);

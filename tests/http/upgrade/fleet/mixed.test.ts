@@ -1,13 +1,12 @@
-// This build and the previous release on one MongoDB database.
+// This build and a release on one MongoDB database.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { Review } from '../../support/review.js';
-import { newDatabase, startReleased, stop, verified } from '../../support/upgrade.js';
+import { stop, testUpgrade, verified } from '../../support/upgrade.js';
 
-const releasedLevel = 1;
+const levels = { '0.1.0': 1, '0.2.0': 2 };
 const writerFloor = Number(/EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1]);
 
 function mongodb(database: string, command: object): any {
@@ -15,9 +14,8 @@ function mongodb(database: string, command: object): any {
   return JSON.parse(execFileSync(tool, ['run', database, JSON.stringify(command)], { encoding: 'utf8' }));
 }
 
-test('a Study that the release replaces keeps the fields it does not know', async context => {
-  const database = newDatabase();
-  const review = await Review.ready(await startReleased(context, database));
+testUpgrade('a Study that the release replaces keeps the fields it does not know', {}, async ({ daemon, database }) => {
+  const review = await Review.ready(daemon);
   const reviewer = await review.member('reviewer');
   const study = () => mongodb(database, { find: 'study' }).cursor.firstBatch[0];
   const newer = { text: 'Åse', list: [1, { nested: true }] };
@@ -28,8 +26,7 @@ test('a Study that the release replaces keeps the fields it does not know', asyn
   assert.deepEqual(study().newer, newer);
 });
 
-test('a rolling upgrade keeps every Save and respects the writer floor', async context => {
-  const released = await startReleased(context);
+testUpgrade('a rolling upgrade keeps every Save and respects the writer floor', {}, async ({ daemon: released, release, context }) => {
   const review = await Review.ready(released);
   const ada = await review.member('reviewer'), ben = await review.member('reviewer');
   const current = await released.beside();
@@ -41,7 +38,7 @@ test('a rolling upgrade keeps every Save and respects the writer floor', async c
   for (const caller of [ada, ben, review.admin]) caller.moveTo(current);
   assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
 
-  if (writerFloor > releasedLevel) {
+  if (writerFloor > levels[release]) {
     assert.equal((await ben.refused('Refused', 'POST', path, { body }))['reason'], 'writerFloor');
     await Promise.all([current.logged('instance-serving'), stop(released)]);
     await Promise.all([released.restart(), released.logged('instance-too-old')]);
