@@ -86,7 +86,7 @@ struct expectation {
 
 static void expect(const char *folder, const struct expectation *expected) {
     size_t bytes = 0;
-    char *content = load(folder, expected->name, &bytes);
+    char *content = folder == NULL ? NULL : load(folder, expected->name, &bytes);
     if (content == NULL) {
         printf("skipped: %s is not here (EVIDENCED_TEST_DATA)\n", expected->name);
         (void)fflush(stdout);
@@ -108,11 +108,6 @@ static void expect(const char *folder, const struct expectation *expected) {
     free(content);
 }
 
-static const char *data(void) {
-    const char *given = getenv("EVIDENCED_TEST_DATA");
-    return given == NULL ? "../shared/data" : given;
-}
-
 START_TEST(all_files_of_the_test_data_import_or_are_refused_with_the_reason_a_librarian_understands) {
     static const struct expectation files[] = {
         {"references/baseline_empty_values.ris", 1, 1, 2}, {"references/baseline_reference_types.ris", 0, 0, 61},
@@ -123,7 +118,7 @@ START_TEST(all_files_of_the_test_data_import_or_are_refused_with_the_reason_a_li
         {"references/pubmed_zotero.ris", 6, 0, 0},         {"references/record_id.csv", 10, 0, 0},
         {"synergy/Jeyaraman_2020.csv", 1175, 1, 18},       {"synergy/van_de_Schoot_2018.csv", 4544, 342, 1339}};
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
-        expect(data(), &files[i]);
+        expect(getenv("EVIDENCED_TEST_DATA"), &files[i]);
 }
 END_TEST
 

@@ -1,19 +1,19 @@
 // Half of a published review from the SYNERGY dataset is adopted, and the rest is screened here, with its authors' labels.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { External } from './support/adoption.js';
 import { fileOf } from './support/bulk.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
-const file = resolve(process.env['EVIDENCED_TEST_DATA'] ?? '../shared/data', 'synergy/Jeyaraman_2020.csv');
+const { path: file, skip } = testData('synergy/Jeyaraman_2020.csv');
 
-test('Jeyaraman_2020 ends with 96 included after a move half-way', { skip: !existsSync(file) && `${file} is missing` }, async context => {
+test('Jeyaraman_2020 ends with 96 included after a move half-way', { skip }, async context => {
   const daemon = await Daemon.start();
   context.after(() => daemon.done());
   const review = await Review.create(daemon), { admin, path } = review, text = readFileSync(file, 'utf8'), records = parseRecords(text);

@@ -1,19 +1,18 @@
 // A real list of studies, row by row against a count of its own.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { newKey, type Schemas } from './support/caller.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
 import { Review } from './support/review.js';
 
 let daemon: Daemon;
 before(async () => { daemon = await Daemon.start(); });
 after(() => daemon.done());
 
-const file = join(resolve(process.env['EVIDENCED_TEST_DATA'] ?? '../shared/data'), 'synergy/van_de_Schoot_2018.csv');
-const skip = existsSync(file) ? false : 'EVIDENCED_TEST_DATA has no synergy/van_de_Schoot_2018.csv';
+const { path: file, skip } = testData('synergy/van_de_Schoot_2018.csv');
 
 type Row = Schemas['StudyRow'];
 

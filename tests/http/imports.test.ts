@@ -1,12 +1,13 @@
 // Files of references, as they come: what is taken, what is refused and where, and what an operation tells of itself.
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
 import { Caller, newKey, ok, type Reply, type Schemas } from './support/caller.js';
 import { checkAnswer, operationOf } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
 import { Review } from './support/review.js';
 
 let daemon: Daemon, review: Review;
@@ -154,9 +155,9 @@ test('files as reference managers write them are imported', async () => {
   }
 });
 
-const data = join(resolve(process.env['EVIDENCED_TEST_DATA'] ?? '../shared/data'), 'references');
+const { path: data, skip } = testData('references');
 
-test('every file of the test data is imported', { skip: existsSync(data) ? false : 'EVIDENCED_TEST_DATA has no references' }, async () => {
+test('every file of the test data is imported', { skip }, async () => {
   const refused: string[] = [], names = readdirSync(data).filter(one => types[one.split('.').pop()!] !== undefined);
   assert.ok(names.length >= 10);
   for (const name of names) {

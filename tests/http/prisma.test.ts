@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { newKey, type Schemas } from './support/caller.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
 import { expectFlow, importCsv } from './support/flow.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -146,8 +146,8 @@ test('a reason stays text in the diagram and the table, and a long one is wrappe
   assert.match(rows.find(row => row['data'] === 'dbr_excluded')!['n']!, /^'=SUM\(1 2\) "x", 1002; [^,;]+, 1001; [^,;]+, 1000$/);
 });
 
-const template = resolve(process.env['EVIDENCED_TEST_DATA'] ?? '../shared/data', 'prisma/PRISMA.csv');
-test('the table has the columns and rows of the PRISMA2020 template', { skip: !existsSync(template) && `${template} is missing` }, async () => {
+const { path: template, skip } = testData('prisma/PRISMA.csv');
+test('the table has the columns and rows of the PRISMA2020 template', { skip }, async () => {
   const review = await Review.create(daemon);
   const shape = (text: string) => parseCsv(`${text.trim().replace(/\r?\n/g, '\r\n')}\r\n`).map((row, i) => i === 0 ? row : [row[0], row[1] || 'NA', row[2], row[4]]);
   assert.deepEqual(shape((await review.admin.get(`${review.path}/prisma.csv`)).text), shape(readFileSync(template, 'utf8')));

@@ -1,12 +1,12 @@
 // Replays the screening of a published review from the SYNERGY dataset, with its authors' inclusion labels.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { newKey, type Caller, type Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
 import { expectFlow } from './support/flow.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -15,7 +15,7 @@ import { verified } from './support/upgrade.js';
 const expected = process.env['EVIDENCED_REPLAY'] === 'large'
   ? { name: 'van_de_Schoot_2018', rows: 6225, duplicates: 342, studies: 4544, included: 38 }
   : { name: 'Jeyaraman_2020', rows: 1194, duplicates: 1, studies: 1175, included: 96 };
-const file = resolve(process.env['EVIDENCED_TEST_DATA'] ?? '../shared/data', `synergy/${expected.name}.csv`);
+const { path: file, skip } = testData(`synergy/${expected.name}.csv`);
 
 type Label = { included: boolean; disputed: boolean; voters: string[] };
 const verdict = (included: boolean) => included ? 'include' : 'exclude';
@@ -37,7 +37,7 @@ async function addStudies(review: Review): Promise<Map<string, Label>> {
   return labels;
 }
 
-test(`8 reviewers screen ${expected.name} through a kill -9`, { skip: !existsSync(file) && `${file} is missing` }, async context => {
+test(`8 reviewers screen ${expected.name} through a kill -9`, { skip }, async context => {
   const daemon = await Daemon.start();
   context.after(() => daemon.done());
   const review = await Review.create(daemon), labels = await addStudies(review);

@@ -210,8 +210,9 @@ void bench_duplicates(const struct bench_setting *setting) {
     (void)snprintf(path, sizeof path, "%s/duplicates", setting->directory);
     if (mkdir(path, 0700) != 0) bench_fail("cannot create %s", path);
     struct search search = {.process = bench_process_start(setting->binary, path, BENCH_WORKERS)};
-    (void)snprintf(path, sizeof path, "%s/duplicates/*/records.csv", data == NULL ? "../shared/data" : data);
-    if (glob(path, 0, NULL, &sets) != 0) (void)fprintf(stderr, "no labelled searches at %s\n", path);
+    if (data != NULL) (void)snprintf(path, sizeof path, "%s/duplicates/*/records.csv", data);
+    if (data == NULL || glob(path, 0, NULL, &sets) != 0)
+        (void)fprintf(stderr, "EVIDENCED_TEST_DATA has no labelled searches\n");
     for (size_t i = 0; i < sets.gl_pathc; i++)
         score(&search, dirname(sets.gl_pathv[i]));
     globfree(&sets);

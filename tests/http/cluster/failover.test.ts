@@ -1,10 +1,10 @@
 // Three daemons on a three-member replica set with MongoDB's default transaction lifetime.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { newKey, type Reply } from '../support/caller.js';
 import { Daemon } from '../support/daemon.js';
+import { testData } from '../support/data.js';
 import { ReplicaSet, runCommand, skipWithout } from '../support/mongodb.js';
 import { Review } from '../support/review.js';
 import { recount, work } from '../support/workload.js';
@@ -13,8 +13,8 @@ const reviewerCount = 8, studyCount = 30;
 
 /** The public SYNERGY file if it is available, else a generated one. */
 function references() {
-  const name = 'synergy/van_de_Schoot_2018.csv', path = resolve(process.env['EVIDENCED_TEST_DATA'] ?? '../shared/data', name);
-  if (existsSync(path)) return { name, text: readFileSync(path, 'utf8'), added: 4544, matched: 342, refused: 1339 };
+  const name = 'synergy/van_de_Schoot_2018.csv', { path, skip } = testData(name);
+  if (!skip) return { name, text: readFileSync(path, 'utf8'), added: 4544, matched: 342, refused: 1339 };
   const rows = Array.from({ length: 4500 }, (_, row) => `10.1000/${row % 4000}\n`);
   return { name: 'a generated file', text: `doi\n${rows.join('')}`, added: 4000, matched: 500, refused: 0 };
 }

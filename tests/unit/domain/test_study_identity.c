@@ -302,12 +302,11 @@ START_TEST(every_identifier_of_three_real_reviews_is_found) {
                    {"Jeyaraman_2020.csv", 1141, 1097, 1176},
                    {"van_Dis_2020.csv", 9188, 7698, 9651}};
     const char *data = getenv("EVIDENCED_TEST_DATA");
-    if (data == NULL) data = "../shared/data";
     for (size_t i = 0; i < sizeof reviews / sizeof *reviews; i++) {
         size_t counts[MOST_KINDS] = {0};
         char *path = NULL;
-        ck_assert_int_gt(asprintf(&path, "%s/synergy/%s", data, reviews[i].file), 0);
-        FILE *there = fopen(path, "re");
+        if (data != NULL) ck_assert_int_gt(asprintf(&path, "%s/synergy/%s", data, reviews[i].file), 0);
+        FILE *there = path == NULL ? NULL : fopen(path, "re");
         if (there == NULL) {
             puts("skipped: the published reviews are not here (EVIDENCED_TEST_DATA)");
             (void)fflush(stdout);

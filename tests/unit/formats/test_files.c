@@ -78,16 +78,12 @@ START_TEST(the_layouts_of_other_programs_are_read) {
 }
 END_TEST
 
-static const char *data(void) {
-    const char *given = getenv("EVIDENCED_TEST_DATA");
-    return given == NULL ? "../shared/data" : given;
-}
-
 /* One file of the test data, read; false, and said so, when it is not there. */
 static bool read_real(struct reading *reading, struct evd_arena *arena, const char *name,
                       const struct evd_reference_options *options) {
     evd_arena_init(arena, SIZE_MAX);
-    struct evd_text content = load(arena, data(), name);
+    const char *data = getenv("EVIDENCED_TEST_DATA");
+    struct evd_text content = data == NULL ? (struct evd_text){NULL, 0} : load(arena, data, name);
     if (content.bytes == NULL) {
         printf("skipped: %s is not here (EVIDENCED_TEST_DATA)\n", name);
         (void)fflush(stdout);
