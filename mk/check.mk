@@ -15,9 +15,9 @@ TSAN_TESTS = $(filter $(THREADED:%.c=$(O)/%) \
                       $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/runtime/%),$(TESTS))
 
 CHECK_FAST_STAGES += arch-check check-unit
-CHECK_STAGES      += check-programs format-check tools-check headers-check pure-check
+CHECK_STAGES      += check-programs format-check tools-check headers-check pure-check check-unit@asan check-commands@asan
 CHECK_FULL_STAGES += pure-check@release programs@release check-unit@release \
-                     check-unit@asan check-commands@asan check-programs@asan check-threads@tsan check-planted-race@tsan
+                     check-programs@asan check-threads@tsan check-planted-race@tsan
 
 # tools/stages sets these. Each stage's recipes, and those of the prerequisites it builds, run under a timing shell.
 ifeq ($(MAKELEVEL),0)
@@ -36,11 +36,11 @@ RUN = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/tot
 check-fast:
 	@$(call run-stages,$(CHECK_FAST_STAGES))
 
-## make check           also linters and every functional suite: what CI runs. STAGES='lint check-unit@asan' runs only those
+## make check           also linters, every functional suite, ASan and UBSan: what CI runs. STAGES='lint check-unit@asan' runs only those
 check:
 	@$(call run-stages,programs tests $(CHECK_FAST_STAGES) $(CHECK_STAGES))
 
-## make check-full      also sanitizers, static analyzers, all suites on MongoDB, fuzzing, load and deployment files
+## make check-full      also the thread sanitizer, static analyzers, all suites on MongoDB, fuzzing, load and deployment files
 check-full:
 	@$(call run-stages,programs tests $(CHECK_FAST_STAGES) $(CHECK_STAGES) $(CHECK_FULL_STAGES))
 
