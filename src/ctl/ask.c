@@ -176,7 +176,7 @@ enum evd_ctl_exit evd_ctl_ask_all(struct evd_ctl *ctl, enum evd_ctl_path path, c
     return evd_ctl_ask_pages(ctl, evd_ctl_call_of(ctl, path, id, NULL), ret_items);
 }
 
-enum evd_ctl_exit evd_ctl_ask_pages(struct evd_ctl *ctl, struct evd_ctl_call call, json_t **ret_items) {
+static enum evd_ctl_exit ask_pages(struct evd_ctl *ctl, struct evd_ctl_call call, bool is_output, json_t **ret_items) {
     char separator = strchr(call.path, '?') == NULL ? '?' : '&';
     const char *first = evd_text_print(&ctl->arena, "%s%climit=500", call.path, separator).bytes;
     json_t *items = json_array();
@@ -188,7 +188,7 @@ enum evd_ctl_exit evd_ctl_ask_pages(struct evd_ctl *ctl, struct evd_ctl_call cal
                                     : EVD_CTL_FAIL(ctl, "The server's pagination does not advance.");
         if (status != EVD_CTL_DONE) break;
         const json_t *page = json_object_get(answer.json, "items");
-        if (!evd_ctl_print_json(ctl, &answer)) (void)json_array_extend(items, (json_t *)(uintptr_t)page);
+        if (!is_output || !evd_ctl_print_json(ctl, &answer)) (void)json_array_extend(items, (json_t *)(uintptr_t)page);
         const char *next = next_path(ctl, first, answer.json);
         if (!json_is_array(page) || (next != NULL && strcmp(next, call.path) == 0))
             status = EVD_CTL_FAIL(ctl, "The response is not a list page.");
@@ -200,4 +200,23 @@ enum evd_ctl_exit evd_ctl_ask_pages(struct evd_ctl *ctl, struct evd_ctl_call cal
     else
         json_decref(items);
     return status;
+}
+
+enum evd_ctl_exit evd_ctl_ask_pages(struct evd_ctl *ctl, struct evd_ctl_call call, json_t **ret_items) {
+    return ask_pages(ctl, call, true, ret_items);
+}
+
+enum evd_ctl_exit evd_ctl_resolve_definition(struct evd_ctl *ctl) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORM) || evd_ctl_has(ctl, EVD_CTL_OPTION_PROFILE)) return EVD_CTL_DONE;
+    const char *id = ctl->operand_count > ctl->verb->least ? evd_ctl_shift_id(ctl) : NULL;
+    if (id == NULL) return EVD_CTL_DONE;
+    json_t *forms = NULL;
+    enum evd_ctl_exit status = ask_pages(ctl, evd_ctl_call_of(ctl, EVD_CTL_PATH_LIST_FORMS, NULL, NULL), false, &forms);
+    if (status != EVD_CTL_DONE) return status;
+    bool is_form = false;
+    id = evd_ctl_canonical_id(ctl, id);
+    for (size_t i = 0; i < json_array_size(forms); i++)
+        is_form |= strcmp(evd_ctl_member(json_array_get(forms, i), "id"), id) == 0;
+    json_decref(forms);
+    return evd_ctl_give_id(ctl, is_form ? EVD_CTL_OPTION_FORM : EVD_CTL_OPTION_PROFILE, id);
 }

@@ -58,6 +58,12 @@ uint64_t evd_ctl_number(const struct evd_ctl *ctl, enum evd_ctl_option option, u
 /** The value of an ID option in canonical form, NUL behind it; NULL when it was not given. */
 const char *evd_ctl_id(struct evd_ctl *ctl, enum evd_ctl_option option);
 
+/** If the first operand is an id, remove and return it. Otherwise NULL. */
+const char *evd_ctl_shift_id(struct evd_ctl *ctl);
+
+/** Continue as if the option had been given with this id. MISUSED if it was given already. */
+enum evd_ctl_exit evd_ctl_give_id(struct evd_ctl *ctl, enum evd_ctl_option option, const char *id);
+
 /** Say on standard error what is wrong with the command line, and where its use is explained. Returns MISUSED. */
 enum evd_ctl_exit evd_ctl_misuse(struct evd_ctl *ctl, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

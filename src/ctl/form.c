@@ -7,6 +7,8 @@
 
 #include "evidenced/base/limits.h"
 
+#include <unistd.h>
+
 #define FORM_IN_FILE                                                                                                   \
     "FILE, - for standard input, is JSON: {\"name\", \"capacity\": {\"target\"}, \"questions\": [...]}, as the API "   \
     "takes it; examples/form.json is one."
@@ -107,6 +109,10 @@ static enum evd_ctl_exit publish_file(struct evd_ctl *ctl) {
 }
 
 static enum evd_ctl_exit publish_either(struct evd_ctl *ctl) {
+    /* A file may be named like an id. */
+    const char *id = ctl->operand_count > 0 && access(ctl->operands[0], F_OK) != 0 ? evd_ctl_shift_id(ctl) : NULL;
+    enum evd_ctl_exit status = id == NULL ? EVD_CTL_DONE : evd_ctl_give_id(ctl, EVD_CTL_OPTION_FORM, id);
+    if (status != EVD_CTL_DONE) return status;
     const char *form = evd_ctl_id(ctl, EVD_CTL_OPTION_FORM);
     if ((form == NULL) == (ctl->operand_count == 0))
         return evd_ctl_misuse(ctl, "`form publish` takes FILE, or --form with the id of a form.");
@@ -117,15 +123,15 @@ static enum evd_ctl_exit publish_either(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_form_publish = {
     .name = "form publish",
-    .operands = "[FILE]",
+    .operands = "[FILE|FORM]",
     .operand = EVD_CTL_OPERAND_FILE,
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(STAGE) |
              EVD_CTL_TAKES(BASE_VERSION) | EVD_CTL_POLICY_OPTIONS | EVD_CTL_TAKES(PREVIEW_DIGEST) |
              EVD_CTL_TAKES(MAP_OPTION),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Create a form from FILE, with its stages, and publish it; or publish --form.",
-    .details = "A stage must bind the form. To publish a later version, use `form edit` and then --form. An "
+    .summary = "Create a form from FILE, with its stages, and publish it; or publish an existing FORM.",
+    .details = "A stage must bind the form. To publish a later version, use `form edit` and then give FORM. An "
                "interrupted run resumes when it is repeated with the --key that it prints. " FORM_IN_FILE,
     .example = "evidencectl form publish form.json --stage 'Full text'",
     .run = publish_either,

@@ -57,14 +57,24 @@ static void put_synopsis(const struct evd_ctl_verb *verb) {
     (void)printf("%s\n", (verb->takes & ~verb->needs) == 0 ? "" : " [OPTION]...");
 }
 
+static void put_id_spellings(const struct evd_ctl_verb *verb) {
+    enum evd_ctl_option option = evd_ctl_verb_id_option(verb);
+    if (option != EVD_CTL_OPTION_COUNT)
+        (void)printf("The id can also be the first argument, without --%s.\n", evd_ctl_options[option].name);
+    else if (evd_ctl_verb_id_aliases(verb) != 0)
+        (void)printf("%.*s can also be given as an option.\n", (int)strcspn(verb->operands, " "), verb->operands);
+}
+
 static void help_verb(const struct evd_ctl_verb *verb) {
+    evd_ctl_option_set options = evd_ctl_verb_options(verb);
     (void)printf("Usage: ");
     put_synopsis(verb);
     (void)fputc('\n', stdout);
     put_paragraph(verb->summary, 0);
     if (verb->details != NULL) put_paragraph(verb->details, 0);
-    if ((verb->takes & ~everywhere) != 0) (void)printf("\nOptions\n");
-    put_options(verb->takes & ~everywhere);
+    put_id_spellings(verb);
+    if ((options & ~everywhere) != 0) (void)printf("\nOptions\n");
+    put_options(options & ~everywhere);
     if ((verb->takes & everywhere) != 0) (void)printf("\nConnection options\n");
     put_options(verb->takes & everywhere);
     if (verb->example != NULL) (void)printf("\nExample\n  %s\n", verb->example);
@@ -100,7 +110,8 @@ static void put_exits(void) {
 static void help_all(void) {
     (void)printf("Usage: evidencectl VERB [OPERAND]... [OPTION]...\n\n");
     put_paragraph("The command-line client of evidenced. It connects to the control socket as the operator, or to "
-                  "--server as the user of a bearer token.",
+                  "--server as the user of a bearer token. The id of the form, profile or stage that a verb acts on "
+                  "is its first argument, or --form, --profile or --stage.",
                   0);
     (void)put_verbs(NULL);
     (void)printf("\nConnection options\n");

@@ -46,9 +46,9 @@ static void put_verb(struct evd_buffer *to, const struct evd_ctl_verb *verb) {
     evd_roff_item(to, verb->name, evd_buffer_text(&operands).bytes);
     line(to, verb->summary);
     if (verb->details != NULL) line(to, verb->details);
-    if ((verb->takes & ~shared) == 0) return;
+    if ((evd_ctl_verb_options(verb) & ~shared) == 0) return;
     evd_buffer_add_text(to, EVD_TEXT(".RS\n"));
-    put_options(to, verb->takes & ~shared);
+    put_options(to, evd_ctl_verb_options(verb) & ~shared);
     evd_buffer_add_text(to, EVD_TEXT(".RE\n"));
 }
 
@@ -103,6 +103,9 @@ void evd_ctl_manual(struct evd_buffer *to) {
     line(to, "Each run uses a new Idempotency-Key. While the service is busy or unreachable, evidencectl retries with "
              "the same key for --wait seconds, so a command takes effect once. A run that gives up prints its key; "
              "pass it as --key to resume.");
+    evd_buffer_add_text(to, EVD_TEXT(".PP\n"));
+    line(to, "The id of the form, profile or stage that a verb acts on is its first argument, or --form, --profile or "
+             "--stage.");
     put_verbs(to);
     evd_roff_section(to, "COMMON OPTIONS");
     put_options(to, shared | EVD_CTL_TAKES(HELP) | EVD_CTL_TAKES(VERSION));

@@ -171,6 +171,50 @@ static enum evd_ctl_exit check_value(struct evd_ctl *ctl, enum evd_ctl_option op
     abort();
 }
 
+/* The verb's id. */
+
+const char *evd_ctl_shift_id(struct evd_ctl *ctl) {
+    const char *first = ctl->operands[0];
+    evd_uuid id;
+    if (ctl->operand_count == 0 || !evd_uuid_parse(evd_text_from(first), &id)) return NULL;
+    memmove(ctl->operands, ctl->operands + 1, --ctl->operand_count * sizeof *ctl->operands);
+    return first;
+}
+
+static enum evd_ctl_exit refuse_second_id(struct evd_ctl *ctl, enum evd_ctl_option option) {
+    return evd_ctl_misuse(ctl, "`%s` takes one id: as the first argument or as --%s.", ctl->verb->name,
+                          row_of(option)->name);
+}
+
+enum evd_ctl_exit evd_ctl_give_id(struct evd_ctl *ctl, enum evd_ctl_option option, const char *id) {
+    return evd_ctl_has(ctl, option) ? refuse_second_id(ctl, option) : give(ctl, option, id);
+}
+
+static enum evd_ctl_exit prepend_id(struct evd_ctl *ctl, enum evd_ctl_option option, const char *id) {
+    if (ctl->operand_count >= ctl->verb->most || (ctl->operand_count > 0 && strcasecmp(ctl->operands[0], id) == 0))
+        return refuse_second_id(ctl, option);
+    memmove(ctl->operands + 1, ctl->operands, ctl->operand_count++ * sizeof *ctl->operands);
+    ctl->operands[0] = id;
+    return EVD_CTL_DONE;
+}
+
+/* Converts the id to the spelling that the verb declares. */
+static enum evd_ctl_exit settle_id(struct evd_ctl *ctl) {
+    enum evd_ctl_option declared = evd_ctl_verb_id_option(ctl->verb);
+    evd_ctl_option_set aliases = evd_ctl_verb_id_aliases(ctl->verb);
+    for (enum evd_ctl_option alias = 0; alias < EVD_CTL_OPTION_COUNT; alias++) {
+        const char *id = (aliases >> alias & 1) != 0 ? evd_ctl_value(ctl, alias) : NULL;
+        if (id == NULL) continue;
+        enum evd_ctl_exit status = check_value(ctl, alias, id);
+        if (status != EVD_CTL_DONE) return status;
+        status = declared == EVD_CTL_OPTION_COUNT ? prepend_id(ctl, alias, id) : evd_ctl_give_id(ctl, declared, id);
+        if (status != EVD_CTL_DONE) return status;
+    }
+    if (declared == EVD_CTL_OPTION_COUNT || ctl->operand_count <= ctl->verb->least) return EVD_CTL_DONE;
+    const char *id = evd_ctl_shift_id(ctl);
+    return id == NULL ? EVD_CTL_DONE : evd_ctl_give_id(ctl, declared, id);
+}
+
 static enum evd_ctl_exit check_options(struct evd_ctl *ctl) {
     for (size_t i = 0; i < ctl->given_count; i++) {
         enum evd_ctl_exit status = check_value(ctl, ctl->given[i].option, ctl->given[i].value);
@@ -237,6 +281,7 @@ enum evd_ctl_exit evd_ctl_parse(int argc, char *const argv[], struct evd_ctl *re
     if (status != EVD_CTL_DONE || asks) return status;
     if (ret_ctl->verb == NULL) return miss_verb(ret_ctl);
     status = settle_options(ret_ctl);
+    if (status == EVD_CTL_DONE) status = settle_id(ret_ctl);
     if (status == EVD_CTL_DONE) status = check_options(ret_ctl);
     return status == EVD_CTL_DONE ? check_operands(ret_ctl) : status;
 }

@@ -202,13 +202,16 @@ const struct evd_ctl_verb evd_ctl_verb_profile_publish = {
 };
 
 static enum evd_ctl_exit revise_policy(struct evd_ctl *ctl) {
+    enum evd_ctl_exit status = evd_ctl_resolve_definition(ctl);
+    if (status != EVD_CTL_DONE) return status;
     const char *form = evd_ctl_id(ctl, EVD_CTL_OPTION_FORM), *profile = evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE);
     int64_t version;
     json_int_t base = 0;
-    if ((form == NULL) == (profile == NULL) || !evd_text_to_i64(evd_text_from(ctl->operands[0]), &version))
+    if ((form == NULL) == (profile == NULL) || ctl->operand_count != 1 ||
+        !evd_text_to_i64(evd_text_from(ctl->operands[0]), &version))
         return evd_ctl_misuse(ctl, "`policy set` takes a version number, and either --form or --profile.");
-    enum evd_ctl_exit status = evd_ctl_base(ctl, form != NULL ? EVD_CTL_PATH_GET_FORM : EVD_CTL_PATH_GET_PROFILE,
-                                            profile, "policyGeneration", &base);
+    status = evd_ctl_base(ctl, form != NULL ? EVD_CTL_PATH_GET_FORM : EVD_CTL_PATH_GET_PROFILE, profile,
+                          "policyGeneration", &base);
     if (status != EVD_CTL_DONE) return status;
     if (base == 0) return EVD_CTL_FAIL(ctl, "Only versions after the first have a policy, and none is published.");
     return evd_ctl_follow(ctl, form != NULL ? EVD_CTL_PATH_FORM_POLICY : EVD_CTL_PATH_PROFILE_POLICY, profile,
@@ -217,10 +220,13 @@ static enum evd_ctl_exit revise_policy(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_policy_set = {
-    EVD_CTL_PROJECT_VERB("policy set", "VERSION", TEXT, 1,
-                         EVD_CTL_CHANGING | EVD_CTL_POLICY_OPTIONS | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(PROFILE) |
-                             EVD_CTL_TAKES(BASE_VERSION),
-                         EVD_CTL_TAKES(POLICY)),
+    .name = "policy set",
+    .operands = "[FORM|PROFILE] VERSION",
+    .least = 1,
+    .most = 2,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_POLICY_OPTIONS | EVD_CTL_TAKES(FORM) |
+             EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(BASE_VERSION),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(POLICY),
     .summary = "Replace the policy of a published version of a form or profile.",
     .example = "evidencectl policy set 2 --form $FORM --policy keepCounted",
     .run = revise_policy,

@@ -240,9 +240,11 @@ static void show_agreement(struct evd_ctl *ctl, json_t *view) {
 }
 
 static enum evd_ctl_exit get_agreement(struct evd_ctl *ctl) {
+    enum evd_ctl_exit status = evd_ctl_resolve_definition(ctl);
+    if (status != EVD_CTL_DONE) return status;
     const char *profile = evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE);
-    if ((profile != NULL) == evd_ctl_has(ctl, EVD_CTL_OPTION_FORM))
-        return evd_ctl_misuse(ctl, "Give either --profile or --form.");
+    if ((profile != NULL) == evd_ctl_has(ctl, EVD_CTL_OPTION_FORM) || ctl->operand_count > 0)
+        return evd_ctl_misuse(ctl, "Give either --profile or --form, or just its id.");
     return print(ctl,
                  evd_ctl_call_of(ctl, profile == NULL ? EVD_CTL_PATH_FORM_AGREEMENT : EVD_CTL_PATH_PROFILE_AGREEMENT,
                                  profile, NULL),
@@ -250,7 +252,12 @@ static enum evd_ctl_exit get_agreement(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_agreement = {
-    EVD_CTL_PROJECT_VERB("agreement", "", TEXT, 0, EVD_CTL_READING | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(FORM), 0),
+    .name = "agreement",
+    .operands = "[FORM|PROFILE]",
+    .operand = EVD_CTL_OPERAND_ID,
+    .most = 1,
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(FORM),
+    .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Show how well reviewers agree in screening, or per question.",
     .details = "Kappa is Fleiss' for all reviewers and Cohen's for a pair. --json adds the contingency tables.",
     .example = "evidencectl agreement --profile $PROFILE",

@@ -34,8 +34,32 @@ const struct evd_ctl_path_row evd_ctl_paths[EVD_CTL_PATH_COUNT] = {
 #include "paths.def"
 };
 
+enum evd_ctl_option evd_ctl_verb_id_option(const struct evd_ctl_verb *verb) {
+    static const enum evd_ctl_option ids[] = {EVD_CTL_OPTION_FORM, EVD_CTL_OPTION_PROFILE, EVD_CTL_OPTION_FROM_STAGE,
+                                              EVD_CTL_OPTION_TO_STAGE};
+    for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
+        if ((verb->needs >> ids[i] & 1) != 0) return ids[i];
+    return EVD_CTL_OPTION_COUNT;
+}
+
+static bool first_operand_is(const struct evd_ctl_verb *verb, const char *name) {
+    return strcspn(verb->operands, " ") == strlen(name) && strncmp(verb->operands, name, strlen(name)) == 0;
+}
+
+evd_ctl_option_set evd_ctl_verb_id_aliases(const struct evd_ctl_verb *verb) {
+    if (first_operand_is(verb, "SCOPE")) return EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(STAGE_ID);
+    if (first_operand_is(verb, "FORM")) return EVD_CTL_TAKES(FORM);
+    if (first_operand_is(verb, "PROFILE")) return EVD_CTL_TAKES(PROFILE);
+    bool needs_stage = (verb->needs & (EVD_CTL_TAKES(FROM_STAGE) | EVD_CTL_TAKES(TO_STAGE))) != 0;
+    return needs_stage || first_operand_is(verb, "STAGE") ? EVD_CTL_TAKES(STAGE_ID) : 0;
+}
+
+evd_ctl_option_set evd_ctl_verb_options(const struct evd_ctl_verb *verb) {
+    return verb->takes | evd_ctl_verb_id_aliases(verb);
+}
+
 bool evd_ctl_verb_takes(const struct evd_ctl_verb *verb, enum evd_ctl_option option) {
-    return option == EVD_CTL_OPTION_HELP || (verb->takes >> option & 1) != 0;
+    return option == EVD_CTL_OPTION_HELP || (evd_ctl_verb_options(verb) >> option & 1) != 0;
 }
 
 bool evd_ctl_verb_begins_with(const struct evd_ctl_verb *verb, const char *word) {

@@ -116,6 +116,21 @@ struct evd_ctl_path_row {
 
 extern const struct evd_ctl_path_row evd_ctl_paths[EVD_CTL_PATH_COUNT];
 
+/*
+ * The id of the form, profile or stage that a verb acts on can be given first among the operands or as an option. A
+ * verb declares and reads one spelling: a first operand named FORM, PROFILE, STAGE or SCOPE, or a required option. The
+ * parser converts the other.
+ */
+
+/** The required option that holds the id, or EVD_CTL_OPTION_COUNT. */
+enum evd_ctl_option evd_ctl_verb_id_option(const struct evd_ctl_verb *verb);
+
+/** The options that stand for the declared spelling. */
+evd_ctl_option_set evd_ctl_verb_id_aliases(const struct evd_ctl_verb *verb);
+
+/** The declared options and the aliases. */
+evd_ctl_option_set evd_ctl_verb_options(const struct evd_ctl_verb *verb);
+
 /** Does the verb take the option? --help is every verb's. */
 bool evd_ctl_verb_takes(const struct evd_ctl_verb *verb, enum evd_ctl_option option);
 

@@ -192,11 +192,10 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _", "key token project search member invitation whoami person form policy stage change definition "
-                      "operation fence task query prisma retrieval agreement duplicates study profile conflict "
-                      "claim batch import export bulk-update adoption session history "
-                      "draft lock homes backup "
-                      "restore recovery verify integrity audit store indexes"},
+    {"evidencectl _", "project member invitation whoami person import search duplicates study retrieval profile "
+                      "conflict form policy definition stage change claim batch session history draft task query "
+                      "prisma agreement export bulk-update adoption operation fence backup restore recovery "
+                      "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename"},
     {"evidencectl form pu", "publish"},
