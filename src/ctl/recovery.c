@@ -96,7 +96,7 @@ static void read_definitions(struct evd_recovery *run) {
 
 static void read_studies(struct plan *plan) {
     struct evd_text file = evd_recovery_download(plan->run, EVD_CTL_PATH_STUDIES_CSV, "?idsOnly=true");
-    for (struct evd_ctl_csv *csv = evd_ctl_csv_new(plan->arena, file); evd_ctl_csv_next(csv);)
+    for (struct evd_recovery_csv *csv = evd_recovery_csv_new(plan->run, file); evd_recovery_csv_next(csv);)
         (void)json_object_set(
             plan->studies, evd_ctl_member(csv->row, "study/id"),
             json_object_get(csv->row, evd_recovery_is(csv->row, "status", "active") ? "study/id" : "mergedInto"));
@@ -125,12 +125,12 @@ static void map_study(struct plan *plan, const char *id, const json_t *row, bool
 static void import_studies(struct plan *plan, bool is_probe) {
     static const char *const filters[] = {"?result=added", "?result=matched", "?result=refused"};
     struct evd_recovery *run = plan->run;
-    struct evd_ctl_csv *csv = evd_ctl_csv_new(plan->arena, run->files[EVD_RECOVERY_REFERENCES]);
+    struct evd_recovery_csv *csv = evd_recovery_csv_new(plan->run, run->files[EVD_RECOVERY_REFERENCES]);
     json_t *ids = evd_recovery_own(run, json_array());
     struct evd_buffer file, query;
     evd_buffer_init(&file, plan->arena, 0);
     evd_buffer_add_text(&file, csv->line);
-    while (evd_ctl_csv_next(csv)) {
+    while (evd_recovery_csv_next(csv)) {
         const char *id = evd_ctl_member(csv->row, "studyId");
         if (json_object_get(plan->studies, id) == NULL) {
             evd_buffer_add_text(&file, csv->line);

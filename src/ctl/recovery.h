@@ -7,8 +7,9 @@
 #ifndef EVIDENCED_SRC_CTL_RECOVERY_H
 #define EVIDENCED_SRC_CTL_RECOVERY_H
 
-#include "csv.h"
 #include "definition.h"
+
+#include "evidenced/base/buffer.h"
 
 #include <string.h>
 
@@ -32,6 +33,21 @@ struct evd_recovery_item {
     const char *loss;    /* what a load would leave out or change, or NULL */
     struct evd_recovery_item *next;
 };
+
+/* A position in an export. */
+struct evd_recovery_csv {
+    json_t *row;          /* the current row's cells by column name; reused for the next row */
+    struct evd_text line; /* the current row as written; at first the header */
+    struct evd_text rest;
+    json_t *names;
+    struct evd_buffer cell;
+};
+
+/** Read the header. Borrows the content. */
+struct evd_recovery_csv *evd_recovery_csv_new(struct evd_recovery *run, struct evd_text content);
+
+/** Read the next row. False at the end. */
+bool evd_recovery_csv_next(struct evd_recovery_csv *csv);
 
 /** Pass ownership of `json` to the arena, and return it. */
 json_t *evd_recovery_own(struct evd_recovery *run, json_t *json);

@@ -6,6 +6,9 @@
  */
 #include "recovery.h"
 
+#include "evidenced/formats/csv_read.h"
+#include "evidenced/formats/csv_write.h"
+
 struct converter {
     struct evd_recovery *run;
     struct evd_arena *arena;
@@ -13,11 +16,41 @@ struct converter {
     struct evd_buffer line, cell;
 };
 
+bool evd_recovery_csv_next(struct evd_recovery_csv *csv) {
+    bool is_header = json_array_size(csv->names) == 0, has_more = true;
+    if (csv->rest.size_bytes == 0) return false;
+    csv->line = csv->rest;
+    for (size_t column = 0; has_more; column++) {
+        has_more = evd_csv_read_cell(&csv->rest, &csv->cell);
+        json_t *cell = json_stringn((const char *)csv->cell.bytes, csv->cell.size_bytes);
+        if (is_header)
+            (void)json_array_append_new(csv->names, cell);
+        else
+            (void)json_object_set_new(csv->row, json_string_value(json_array_get(csv->names, column)), cell);
+    }
+    csv->line.size_bytes -= csv->rest.size_bytes;
+    return true;
+}
+
+struct evd_recovery_csv *evd_recovery_csv_new(struct evd_recovery *run, struct evd_text content) {
+    struct evd_recovery_csv *csv = EVD_NEW(&run->ctl->arena, struct evd_recovery_csv);
+    *csv = (struct evd_recovery_csv){
+        .row = evd_recovery_own(run, json_object()), .names = evd_recovery_own(run, json_array()), .rest = content};
+    evd_buffer_init(&csv->cell, &run->ctl->arena, 256);
+    (void)evd_recovery_csv_next(csv);
+    return csv;
+}
+
+/* The study and the reviewer precede every cell written here. */
+static void append_cell(struct evd_buffer *line, struct evd_text cell) {
+    evd_csv_write_cell(&(struct evd_csv_writer){.buffer = line, .cells = 2}, cell);
+}
+
 /* No question id has a slash. */
 const char *evd_recovery_header(const struct evd_recovery *run, struct evd_buffer *file) {
     evd_buffer_print(file, "load/study,load/reviewer,load/decision,load/reason");
     for (size_t i = 0; i < json_array_size(run->questions); i++)
-        evd_ctl_csv_append(file, evd_text_from(evd_ctl_member(json_array_get(run->questions, i), "id")));
+        append_cell(file, evd_text_from(evd_ctl_member(json_array_get(run->questions, i), "id")));
     evd_buffer_add_byte(file, '\n');
     return "?encoding=UTF-8&column=load/study%3DstudyId&column=load/reviewer%3Dreviewer"
            "&column=load/decision%3Ddecision&column=load/reason%3Dreason";
@@ -62,8 +95,8 @@ static void convert_decision(struct converter *self, const json_t *row) {
     if (!evd_recovery_is(row, "notes", "")) add_loss(self, "Its notes are left out.");
     if (!evd_recovery_is(row, "subReasons", "")) add_loss(self, "Its sub-reasons are left out.");
     if (evd_recovery_is(row, "unblinded", "true")) add_loss(self, "It is no longer marked as unblinded.");
-    evd_ctl_csv_append(&self->line, cell_of(row, "decision"));
-    evd_ctl_csv_append(&self->line, evd_text_from(reason));
+    append_cell(&self->line, cell_of(row, "decision"));
+    append_cell(&self->line, evd_text_from(reason));
     end_row(self);
 }
 
@@ -112,7 +145,7 @@ static void convert_answers(struct converter *self, const json_t *rows, json_t *
         struct evd_text cell = is_reference ? referenced_names(self, rows, evd_ctl_member(row, id)) : cell_of(row, id);
         if (evd_text_equal_ignoring_case(cell, EVD_TEXT("<clear>")))
             self->item->problem = "A load would read the answer <clear> as a removal.";
-        evd_ctl_csv_append(&self->line, cell);
+        append_cell(&self->line, cell);
     }
     if (json_array_size(rows) == 1 && self->line.size_bytes == json_array_size(questions) + 2 &&
         self->item->problem == NULL)
@@ -142,9 +175,9 @@ struct evd_recovery_item *evd_recovery_items(struct evd_recovery *run, const cha
     json_t *rows = evd_recovery_own(run, json_array());
     evd_buffer_init(&self.line, self.arena, 256);
     evd_buffer_init(&self.cell, self.arena, 256);
-    for (struct evd_ctl_csv *csv = evd_ctl_csv_new(self.arena, decisions); evd_ctl_csv_next(csv);)
+    for (struct evd_recovery_csv *csv = evd_recovery_csv_new(run, decisions); evd_recovery_csv_next(csv);)
         if (evd_recovery_is(csv->row, "profile/id", profile_id)) convert_decision(&self, csv->row);
-    for (struct evd_ctl_csv *csv = evd_ctl_csv_new(self.arena, answers); evd_ctl_csv_next(csv);) {
+    for (struct evd_recovery_csv *csv = evd_recovery_csv_new(run, answers); evd_recovery_csv_next(csv);) {
         if (evd_recovery_is(csv->row, "element/path", "")) convert_session(&self, rows);
         (void)json_array_append_new(rows, json_copy(csv->row));
     }
