@@ -44,12 +44,12 @@ struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stag
     return reviewers_in(stage, summary->grants.items, summary->grants.count, arena);
 }
 
-static bool is_batched(const struct evd_stage_rules *rules) {
+bool evd_stage_is_batched(const struct evd_stage_rules *rules) {
     return rules->pool != NULL && rules->pool->batch_seq > 0;
 }
 
 static bool is_open_to_all(const struct evd_stage_rules *rules, const struct evd_study *study) {
-    return !is_batched(rules) || evd_uuids_contain(study->open_in, rules->stage->base.id);
+    return !evd_stage_is_batched(rules) || evd_uuids_contain(study->open_in, rules->stage->base.id);
 }
 
 static bool is_unlocked(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
@@ -194,7 +194,7 @@ bool evd_pool_entry_matches(const struct evd_pool_entry *stored, const struct ev
 evd_uuid evd_pool_fingerprint(const struct evd_stage_rules *rules) {
     const struct evd_form *form = rules->form;
     const int64_t numbers[] = {rules->settings->seq,
-                               is_batched(rules),
+                               evd_stage_is_batched(rules),
                                form == NULL ? 0 : form->published_seq,
                                form == NULL ? 0 : form->binding_seq,
                                form == NULL ? 0 : form->policy_generation,

@@ -42,6 +42,9 @@ bool evd_slot_is_filled_by(struct evd_slot slot, const struct evd_study *study, 
 /** Is the study in the stage's pool: included by the required profile, and in an open batch or granted to somebody? */
 bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena);
 
+/** Does the stage offer only the studies that a batch or grant names? */
+bool evd_stage_is_batched(const struct evd_stage_rules *rules);
+
 /** The reviewers who were personally granted the study in that stage. */
 struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena);
 

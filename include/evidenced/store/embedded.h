@@ -31,7 +31,7 @@ struct evd_embedded_options {
 
 /* 1 was that of versions before the first release, whose records had other names. 3 records which indexes are built.
  * Opening upgrades 2 to 3, which keeps out the versions that would write records without maintaining newer indexes. */
-enum { EVD_EMBEDDED_FORMAT = 3, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
+enum { EVD_EMBEDDED_FORMAT = 4, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
 
 /**
  * Open or create. On failure returns NULL and a sentence in ret_error for the operator: the directory is in use by
