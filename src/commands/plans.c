@@ -16,6 +16,7 @@ const struct evd_job *const *evd_jobs(void) {
     static const struct evd_job *const jobs[] = {
 #define EVD_PLAN(name)
 #define EVD_JOB(name) &evd_job_##name,
+#include "commands/plans.def"
 #undef EVD_PLAN
 #undef EVD_JOB
         NULL};
