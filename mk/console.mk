@@ -26,7 +26,7 @@ web/node_modules/.package-lock.json tests/console/node_modules/.package-lock.jso
 $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json web/node_modules/.package-lock.json
 	@echo '  ESBUILD web'
 	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) console=web/src/main.tsx console=web/src/style.css
-	@cd web/node_modules && tail -n +1 preact/LICENSE oidc-client-ts/LICENSE jwt-decode/LICENSE >$(abspath $(@D))/LICENSES
+	@cd web/node_modules && tail -n +1 $$(ls -d */* @*/*/* | grep -i '/licen[cs]e' | grep -v esbuild) >$(abspath $(@D))/LICENSES
 	@cp web/public/* $(@D)
 
 console-types: client web/node_modules/.package-lock.json

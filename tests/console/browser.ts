@@ -27,7 +27,14 @@ export async function newProfile(browser: Browser): Promise<Page> {
 
 type Scope = Page | Locator;
 
-export const click = (scope: Scope, name: string) => scope.getByRole('button', { name, exact: true }).or(scope.getByRole('link', { name, exact: true })).first().click();
+/** Agrees if the console asks for confirmation. */
+export async function click(scope: Scope, name: string): Promise<void> {
+  const control = scope.getByRole('button', { name, exact: true }).or(scope.getByRole('link', { name, exact: true })).first();
+  await control.click();
+  const agree = control.page().locator('[role=alertdialog][open] [value=agree]');
+  // A click that leaves the console destroys the page that is being searched.
+  if (await agree.count().catch(() => 0)) await agree.click();
+}
 export const visit = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
 export const sees = (scope: Scope, text: string | RegExp) => scope.getByText(text).first().waitFor();
 export const card = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name, exact: true }) });

@@ -1,13 +1,17 @@
 // The entry point: signs in, then shows the page that the URL's fragment names.
 import { Client } from '@evidenced/client';
+import { QueryClientProvider } from '@tanstack/preact-query';
 import { render } from 'preact';
 import { useErrorBoundary } from 'preact/hooks';
+import { Route, Router, Switch, useLocation } from 'wouter-preact';
 import { AccountPage, loadMe, SignInPage } from './account';
 import { accessToken, consoleUrl, resumeSession } from './auth';
 import { ProjectShell } from './project';
 import { JoinPage, NewProjectPage, ProjectsPage } from './projects';
-import { useLoad, useRedraw, useWindowEvent } from './ui/hooks';
+import { useLoad, useWindowEvent } from './ui/hooks';
 import { ErrorNote, Loaded } from './ui/layout';
+import { useFragmentPath, useFragmentSearch } from './ui/location';
+import { queryClient } from './ui/query';
 
 async function connect() {
   if (!(await resumeSession())) return null;
@@ -19,12 +23,11 @@ async function connect() {
 
 function App() {
   const session = useLoad(connect),
-    redraw = useRedraw(),
+    [path] = useLocation(),
     [crash] = useErrorBoundary();
-  useWindowEvent('hashchange', () => (crash || location.hash.includes('?token=') ? location.reload() : redraw()));
+  useWindowEvent('hashchange', () => (crash || location.hash.includes('?token=')) && location.reload());
   if (session.error || session.value === null) return <SignInPage error={session.error} />;
 
-  const [, section, project = '', ...route] = location.hash.split('/');
   return (
     <Loaded from={session}>
       {(user) =>
@@ -43,20 +46,30 @@ function App() {
                   <button onClick={() => location.reload()}>Reload</button>
                 </ErrorNote>
               </main>
-            ) : section === 'projects' ? (
-              <ProjectShell key={project} client={user.client} id={project} route={route} />
             ) : (
-              <main class="narrow" key={location.hash}>
-                {section === 'account' ? (
-                  <AccountPage {...user} />
-                ) : section === 'new' ? (
-                  <NewProjectPage {...user} />
-                ) : section === 'join' ? (
-                  <JoinPage {...user} project={project} secret={route[0] ?? ''} />
-                ) : (
-                  <ProjectsPage {...user} />
-                )}
-              </main>
+              <Switch>
+                <Route path="/projects/:id/*?">
+                  {({ id }) => <ProjectShell key={id} client={user.client} id={id} />}
+                </Route>
+                <Route>
+                  <main class="narrow" key={path}>
+                    <Switch>
+                      <Route path="/account">
+                        <AccountPage {...user} />
+                      </Route>
+                      <Route path="/new">
+                        <NewProjectPage {...user} />
+                      </Route>
+                      <Route path="/join/:project/:secret">
+                        {(link) => <JoinPage {...user} project={link.project} secret={link.secret} />}
+                      </Route>
+                      <Route>
+                        <ProjectsPage {...user} />
+                      </Route>
+                    </Switch>
+                  </main>
+                </Route>
+              </Switch>
             )}
           </>
         )
@@ -65,4 +78,11 @@ function App() {
   );
 }
 
-render(<App />, document.getElementById('root')!);
+render(
+  <QueryClientProvider client={queryClient}>
+    <Router hook={useFragmentPath} searchHook={useFragmentSearch}>
+      <App />
+    </Router>
+  </QueryClientProvider>,
+  document.getElementById('root')!,
+);

@@ -1,53 +1,13 @@
-// One project: its navigation and routes.
-import type { Client, Schemas } from '@evidenced/client';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { DefinitionsPage } from './admin/definitions';
-import { DuplicatesPage } from './admin/duplicates';
-import { ExportsPage, PrismaPage } from './admin/reports';
-import { StagesPage } from './admin/stages';
-import { TeamPage } from './admin/team';
-import { BulkUpdatePage, ImportPage } from './admin/upload';
+// One project: its navigation and the page that the URL names.
+import type { Client } from '@evidenced/client';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from './api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from './context';
-import { ComparePage } from './reconcile/compare';
-import { AdjudicatePage, ConflictsPage } from './reconcile/conflicts';
-import { ExtractPage } from './review/extract';
-import { InboxPage } from './review/inbox';
-import { NextPage } from './review/next';
-import { ScreenPage } from './review/screen';
-import { StudiesPage, StudyPage } from './review/studies';
-import { WorkPage } from './review/work';
-import { useLoad, type Loading } from './ui/hooks';
+import { useInbox } from './review/inbox';
+import { MENU, type PageProps, type PageRoute } from './routes';
 import { Badge, Card, Empty, Loaded, Note, Page } from './ui/layout';
-
-const INBOX_POLL_MS = 30_000;
-const MENU: { group: string; roles?: Schemas['Role'][]; pages: Record<string, string> }[] = [
-  { group: 'Review', pages: { work: 'My work', studies: 'Studies', inbox: 'Inbox' } },
-  {
-    group: 'Results',
-    roles: ['admin', 'reconciler'],
-    pages: { conflicts: 'Conflicts', prisma: 'PRISMA', exports: 'Exports' },
-  },
-  {
-    group: 'Manage',
-    roles: ['admin'],
-    pages: {
-      import: 'Import',
-      duplicates: 'Duplicates',
-      update: 'Bulk update',
-      forms: 'Forms and criteria',
-      stages: 'Stages',
-      team: 'Team',
-    },
-  },
-];
-const PARENT_PAGE: Record<string, string> = {
-  next: 'work',
-  screen: 'work',
-  extract: 'work',
-  adjudicate: 'conflicts',
-  reconcile: 'conflicts',
-};
+import { useRead } from './ui/query';
 
 const NotFound = () => (
   <Page title="Not found">
@@ -59,59 +19,31 @@ const NotFound = () => (
   </Page>
 );
 
-function Route({ route: [page = 'work', id, study], inbox }: { route: string[]; inbox: Loading<{ unread: number }> }) {
-  const { stages, hasRole } = useProject(),
-    stage = stages.find((other) => other.id === id);
-  if (MENU.some(({ roles, pages }) => page in pages && roles && !hasRole(...roles))) return <NotFound />;
-  if (stage && study) {
-    if (page === 'screen') return <ScreenPage stage={stage} study={study} />;
-    if (page === 'extract') return <ExtractPage stage={stage} study={study} />;
-    if (page === 'adjudicate') return <AdjudicatePage stage={stage} study={study} />;
-    if (page === 'reconcile') return <ComparePage stage={stage} study={study} />;
+/** The first of `routes` that the location matches. */
+function useMatch(routes: PageRoute[]): { route: PageRoute; props: PageProps } | null {
+  const { stages, link } = useProject();
+  const { parser } = useRouter();
+  const [path] = useLocation();
+  const base = link().slice(1);
+  for (const route of routes) {
+    const pattern = `${base}/${route.path}`;
+    const [matches, ids] = matchRoute<Record<string, string>>(parser, pattern, path === base ? `${base}/work` : path);
+    if (!matches) continue;
+    const stage = stages.find(({ id }) => id === ids['stage']);
+    return ids['stage'] && !stage ? null : { route, props: { ...ids, stage } as PageProps };
   }
-  switch (page) {
-    case 'work':
-      return <WorkPage />;
-    case 'next':
-      return stage ? <NextPage stage={stage} /> : <NotFound />;
-    case 'studies':
-      return id ? <StudyPage study={id} /> : <StudiesPage />;
-    case 'inbox':
-      return <InboxPage inbox={inbox} />;
-    case 'conflicts':
-      return <ConflictsPage />;
-    case 'prisma':
-      return <PrismaPage />;
-    case 'exports':
-      return <ExportsPage />;
-    case 'import':
-      return <ImportPage />;
-    case 'duplicates':
-      return <DuplicatesPage />;
-    case 'update':
-      return <BulkUpdatePage />;
-    case 'forms':
-      return <DefinitionsPage />;
-    case 'stages':
-      return <StagesPage />;
-    case 'team':
-      return <TeamPage />;
-    default:
-      return <NotFound />;
-  }
+  return null;
 }
 
-function Workspace({ name, route }: { name: string; route: string[] }) {
-  const { api, archived, hasRole, link } = useProject(),
-    [menuOpen, setMenuOpen] = useState(false);
-  const [page = 'work'] = route,
-    current = PARENT_PAGE[page] ?? page;
-  // Polled: over HTTP/1.1, an event stream in each of six tabs would use up the browser's connections and block autosaves.
-  const inbox = useLoad(() => api.get('/inbox', {}, { limit: 1 }), [current]);
-  useLayoutEffect(() => {
-    const timer = setInterval(() => document.hidden || inbox.reload(), INBOX_POLL_MS);
-    return () => clearInterval(timer);
-  }, []);
+function Workspace({ name }: { name: string }) {
+  const { archived, hasRole, link } = useProject();
+  const [menuOpen, setMenuOpen] = useState(false);
+  const [path] = useLocation();
+  const menu = MENU.filter(({ roles }) => !roles || hasRole(...roles));
+  const match = useMatch(menu.flatMap(({ routes }) => routes));
+  const current = match?.route.parent ?? match?.route.path;
+  const inbox = useInbox();
+  useEffect(() => void inbox.reload(), [current]);
   return (
     <div class="project">
       <nav class={menuOpen ? 'open' : ''} aria-label="Project">
@@ -121,29 +53,34 @@ function Workspace({ name, route }: { name: string; route: string[] }) {
             Menu
           </button>
         </div>
-        {MENU.filter(({ roles }) => !roles || hasRole(...roles)).map(({ group, pages }) => (
+        {menu.map(({ group, routes }) => (
           <div class="links">
             <small>{group}</small>
-            {Object.entries(pages).map(([target, label]) => (
-              <a href={link(target)} aria-current={target === current && 'page'} onClick={() => setMenuOpen(false)}>
-                {label}
-                {target === 'inbox' && Boolean(inbox.value?.unread) && <Badge tone="info">{inbox.value?.unread}</Badge>}
-              </a>
-            ))}
+            {routes.map(
+              ({ path: target, label }) =>
+                label && (
+                  <a href={link(target)} aria-current={target === current && 'page'} onClick={() => setMenuOpen(false)}>
+                    {label}
+                    {target === 'inbox' && Boolean(inbox.value?.unread) && (
+                      <Badge tone="info">{inbox.value?.unread}</Badge>
+                    )}
+                  </a>
+                ),
+            )}
           </div>
         ))}
       </nav>
-      <main key={route.join('/')}>
+      <main key={path}>
         {archived && <Note tone="warn">This project is archived. You can read and export it, but not change it.</Note>}
-        <Route route={route} inbox={inbox} />
+        {match ? <match.route.page {...match.props} /> : <NotFound />}
       </main>
     </div>
   );
 }
 
-export function ProjectShell({ client, id, route }: { client: Client; id: string; route: string[] }) {
+export function ProjectShell({ client, id }: { client: Client; id: string }) {
   const api = useMemo(() => new ProjectApi(client, id), [client, id]);
-  const loading = useLoad(async () => {
+  const loading = useRead(['project', id], async () => {
     const view = await api.get('', {}).catch(nullIfMissing);
     return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
   });
@@ -165,7 +102,7 @@ export function ProjectShell({ client, id, route }: { client: Client; id: string
         link: (...segments) => projectLink(id, ...segments),
       }}
     >
-      <Workspace name={name} route={route} />
+      <Workspace name={name} />
     </ProjectContext.Provider>
   );
 }

@@ -8,7 +8,7 @@ import { FormTree, type Question } from '../form/tree';
 import { choose, type Resolution } from '../reconcile/resolution';
 import { Download, Field, Form, textOf } from '../ui/controls';
 import { count, words } from '../ui/format';
-import { useLoad } from '../ui/hooks';
+import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, Table, Totals } from '../ui/layout';
 import { OperationProgress } from './operation';
 
@@ -101,7 +101,7 @@ async function readQuestions(file: File): Promise<Schemas['QuestionInput'][]> {
 
 function FormChanges({ form }: { form: string }) {
   const { api } = useProject();
-  const changes = useLoad(() =>
+  const changes = useRead(['changes', form], () =>
     Promise.all([api.get('/forms/{form}/changes', { form }), api.get('/forms/{form}', { form })]),
   );
   return (
@@ -139,7 +139,7 @@ function FormCard({
 }) {
   const { api } = useProject(),
     [baseVersion, setBaseVersion] = useState(version);
-  const current = useLoad(() => api.questions(form, publishedVersion ?? 0));
+  const current = useRead(['questions', form, publishedVersion], () => api.questions(form, publishedVersion ?? 0));
   async function prepare(data: FormData) {
     setBaseVersion(
       (
@@ -247,7 +247,7 @@ function ProfileCard({
 export function DefinitionsPage() {
   const { api, stages } = useProject();
   const position = (profile: { id: string }) => stages.findIndex((stage) => stage.profileId === profile.id);
-  const page = useLoad(async () => ({
+  const page = useRead(['definitions'], async () => ({
     forms: await api.all('/forms', {}),
     profiles: await Promise.all(
       (await api.all('/profiles', {}))

@@ -4,16 +4,15 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { Button, Choice, Download, Field, Form, textOf } from '../ui/controls';
 import { dateTime } from '../ui/format';
-import { useLoad } from '../ui/hooks';
+import { useRead } from '../ui/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../ui/layout';
 
 export function PrismaPage() {
   const { api, hasRole } = useProject(),
     [report, setReport] = useState<string>();
   const svg = () => api.file('/prisma.svg', {}, { report });
-  const page = useLoad(
-    () => Promise.all([api.get('/prisma', {}, { report }), svg().then((file) => file.text())]),
-    [report],
+  const page = useRead(['prisma', report], () =>
+    Promise.all([api.get('/prisma', {}, { report }), svg().then((file) => file.text())]),
   );
   return (
     <Page
@@ -105,7 +104,7 @@ function Export({ title, about, children }: { title: string; about: string; chil
 
 export function ExportsPage() {
   const { api } = useProject(),
-    forms = useLoad(() => api.all('/forms', {})),
+    forms = useRead(['forms'], () => api.all('/forms', {})),
     [names, setNames] = useState(false);
   const tables = (form: string, table: 'answers' | 'series', gold: boolean) =>
     (['xlsx', 'csv'] as const).map((type) => (

@@ -4,7 +4,7 @@ import { useProject } from '../context';
 import { ProgressBars } from '../review/progress';
 import { Button, Field, Form, textOf } from '../ui/controls';
 import { count } from '../ui/format';
-import { useLoad } from '../ui/hooks';
+import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../ui/layout';
 import { OperationProgress } from './operation';
 import { nameOf } from './team';
@@ -73,7 +73,7 @@ function Completion({ stage, members }: Props) {
 function StageCard({ stage, members }: Props) {
   const { api, refresh } = useProject(),
     ids = { stage: stage.id },
-    progress = useLoad(() => api.get('/stages/{stage}/progress', ids));
+    progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', ids));
   const columns = [
     ...(stage.profileId
       ? ([
@@ -129,7 +129,7 @@ function StageCard({ stage, members }: Props) {
 
 export function StagesPage() {
   const { api, stages, refresh } = useProject(),
-    members = useLoad(() => api.all('/members', {}));
+    members = useRead(['members'], () => api.all('/members', {}));
   return (
     <Page title="Stages" lead="Completing a stage freezes its votes and answers.">
       {stages.length === 0 && (

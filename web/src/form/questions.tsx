@@ -3,6 +3,7 @@ import type { Place } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../api';
+import { askToConfirm } from '../ui/dialog';
 import { Button } from '../ui/controls';
 import { ErrorNote } from '../ui/layout';
 import { Checkboxes, Input } from './inputs';
@@ -67,11 +68,13 @@ function SingleAnswer({ node: { question, path, answer }, editor, invalid }: Pro
 
 function Elements({ node: { question, path, elements }, editor }: Props) {
   const placeOf = (element: string) => ({ question: question.id, path: [...path, { question: question.id, element }] });
-  function toggle(id: string) {
+  async function toggle(id: string) {
     const element = elements.find(({ answer }) => elementOf(answer) === id);
     const filled = element?.children.some((child) => child.answer || child.elements.length > 0);
     const removes =
-      element && (!filled || confirm(`Remove “${editor.tree.describe(element.answer)}” and the answers under it?`));
+      element &&
+      (!filled ||
+        (await askToConfirm(`Remove “${editor.tree.describe(element.answer)}” and the answers under it?`, 'Remove')));
     editor.onChange(placeOf(id), removes ? undefined : (element?.answer.value ?? true), element?.answer.notes);
   }
   return (

@@ -6,7 +6,8 @@ import { DecisionPanel, loadScreening, type Decision } from '../review/decision'
 import { StudyText } from '../review/study';
 import { Button } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
-import { useLoad, useNavigate } from '../ui/hooks';
+import { useNavigate } from '../ui/hooks';
+import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { candidateLabel } from './resolution';
 
@@ -111,7 +112,7 @@ function Vote({
 export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api, link } = useProject(),
     navigate = useNavigate(),
-    page = useLoad(() => loadScreening(api, stage, study));
+    page = useRead(['screening', stage.id, study], () => loadScreening(api, stage, study));
   async function adjudicate(decision: Decision) {
     await api.post(
       '/stages/{stage}/studies/{study}/adjudication',

@@ -2,13 +2,23 @@ import { bodyOf, ok } from '../api';
 import { useProject } from '../context';
 import { Button } from '../ui/controls';
 import { dateTime } from '../ui/format';
-import { useLoad, type Loading } from '../ui/hooks';
+import type { Loading } from '../ui/hooks';
+import { useRead } from '../ui/query';
 import { Badge, Card, Page, PagedList } from '../ui/layout';
 
-export function InboxPage({ inbox }: { inbox: Loading<{ unread: number }> }) {
+const POLL_MS = 30_000;
+
+/** Polled: over HTTP/1.1, an event stream in each of six tabs would use up the browser's connections and block autosaves. */
+export function useInbox(): Loading<{ unread: number }> {
+  const { api } = useProject();
+  return useRead(['inbox'], () => api.get('/inbox', {}, { limit: 1 }), { refetchInterval: POLL_MS });
+}
+
+export function InboxPage() {
+  const inbox = useInbox();
   const { api, link, stages } = useProject(),
     { notices, reads } = api.client;
-  const mail = useLoad(async () => ok(await reads.get('/v1/me/mail', {})).value);
+  const mail = useRead(['mail'], async () => ok(await reads.get('/v1/me/mail', {})).value);
   const markRead = (ids: string[]) => notices.markRead(api.project, ids).then(bodyOf);
 
   async function markAllRead() {

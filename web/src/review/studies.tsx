@@ -4,7 +4,8 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { Field, Form, textOf } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
-import { useLoad } from '../ui/hooks';
+import { useQueryState } from '../ui/location';
+import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { citation, StudyText } from './study';
 
@@ -12,7 +13,7 @@ const TONES = { Included: 'good', Excluded: 'bad', Conflict: 'warn', Pending: 'i
 
 export function StudiesPage() {
   const { api, link } = useProject(),
-    [q, setQ] = useState(''),
+    [{ q }, setQuery] = useQueryState(),
     [indexing, setIndexing] = useState(false);
   async function load(page: { cursor?: string }) {
     if (!q) return api.get('/studies', {}, page);
@@ -22,9 +23,9 @@ export function StudiesPage() {
   }
   return (
     <Page title="Studies">
-      <Form inline submit="Search" onSubmit={(data) => setQ(textOf(data, 'q'))}>
+      <Form inline submit="Search" onSubmit={(data) => setQuery({ q: textOf(data, 'q') })}>
         <Field label="Title, author, DOI or other identifier">
-          <input type="search" name="q" />
+          <input type="search" name="q" defaultValue={q} />
         </Field>
       </Form>
       {q && indexing && <Note>The search index is still being built, so some studies may be missing.</Note>}
@@ -75,7 +76,7 @@ function StageState({ stage, study }: { stage: Schemas['StageView']; study: Sche
 
 export function StudyPage({ study }: { study: string }) {
   const { api, stages, link } = useProject(),
-    page = useLoad(() => api.get('/studies/{study}', { study }));
+    page = useRead(['study', study], () => api.get('/studies/{study}', { study }));
   const removed = page.value?.removed;
   return (
     <Page title="Study">

@@ -1,13 +1,13 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
 import { titleOf } from '../ui/format';
-import { useLoad } from '../ui/hooks';
+import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { ProgressBars } from './progress';
 
 function StageCard({ stage }: { stage: Schemas['StageView'] }) {
   const { api, archived, link, hasRole } = useProject();
-  const progress = useLoad(() => api.get('/stages/{stage}/progress', { stage: stage.id }));
+  const progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', { stage: stage.id }));
   const start = !archived && hasRole('reviewer') && stage.source !== 'external' && (
     <a class={`button ${progress.value?.studies ? 'primary' : ''}`} href={link('next', stage.id)}>
       {stage.profileId ? 'Screen studies' : 'Extract data'}
@@ -22,7 +22,7 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
 
 export function WorkPage() {
   const { api, stages, link, hasRole } = useProject();
-  const first = useLoad(() => api.get('/studies', {}, { limit: 1 }));
+  const first = useRead(['first study'], () => api.get('/studies', {}, { limit: 1 }));
   return (
     <Page title="My work" lead="Where the review stands, and what is waiting for you.">
       {hasRole('admin') && first.value?.items.length === 0 && (

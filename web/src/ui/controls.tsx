@@ -1,5 +1,6 @@
 // Buttons, fields and forms that show their own progress and failure.
 import type { ComponentChildren } from 'preact';
+import { askToConfirm } from './dialog';
 import { useAction, type Action } from './hooks';
 import { ErrorNote } from './layout';
 
@@ -23,7 +24,7 @@ export function Button({ onClick, kind, disabled, confirm, action, children }: B
         class={kind}
         disabled={disabled}
         aria-disabled={busy || undefined}
-        onClick={() => (!confirm || window.confirm(confirm)) && run(onClick)}
+        onClick={async () => (!confirm || (await askToConfirm(confirm, children))) && run(onClick)}
       >
         {children}
       </button>

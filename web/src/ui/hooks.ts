@@ -2,7 +2,10 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 export type Loading<T> = { value?: T; error?: unknown; reload: () => Promise<void> };
 
-/** Loads on mount and when `keys` change. `signal` aborts when the load is superseded or the component unmounts. */
+/**
+ * For what a page holds, such as a claim or a draft; plain reads use `useRead`. Loads on mount and when `keys` change.
+ * `signal` aborts when the load is superseded or the component unmounts.
+ */
 export function useLoad<T>(load: (signal: AbortSignal) => Promise<T>, keys: unknown[] = []): Loading<T> {
   const [state, setState] = useState<{ value?: T; error?: unknown }>({});
   const current = useRef<AbortController>();

@@ -1,9 +1,10 @@
 // Page structure, and the loading, empty and error states.
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../api';
 import { signIn } from '../auth';
-import { useLoad, type Loading } from './hooks';
+import type { Loading } from './hooks';
+import { useRead } from './query';
 
 type Children = { children?: ComponentChildren };
 export type Tone = 'good' | 'bad' | 'warn' | 'info';
@@ -121,16 +122,13 @@ type ListProps<T> = {
 
 export function PagedList<T>({ load, empty, version, children }: ListProps<T>) {
   const [cursors, setCursors] = useState<string[]>([]);
-  const page = useLoad(
-    async (signal) => {
-      // A filtered page can be empty without being the last.
-      let found = await load({ cursor: cursors.at(-1), limit: 25 });
-      while (found.items.length === 0 && found.next && !signal.aborted)
-        found = await load({ cursor: found.next, limit: 25 });
-      return found;
-    },
-    [cursors, version],
-  );
+  const page = useRead([useId(), cursors.at(-1), version], async (signal) => {
+    // A filtered page can be empty without being the last.
+    let found = await load({ cursor: cursors.at(-1), limit: 25 });
+    while (found.items.length === 0 && found.next && !signal.aborted)
+      found = await load({ cursor: found.next, limit: 25 });
+    return found;
+  });
   return (
     <Loaded from={page}>
       {({ items, next }) => (
