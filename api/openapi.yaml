@@ -180,7 +180,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -459,7 +459,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -836,7 +836,7 @@ paths:
             - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1031,7 +1031,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1450,7 +1450,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1749,7 +1749,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1976,7 +1976,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `PreviewDigestChanged`: The impact has changed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2618,7 +2618,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2810,7 +2810,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2928,7 +2928,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3038,7 +3038,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3148,7 +3148,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3342,7 +3342,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3630,7 +3630,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -3993,7 +3993,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4295,7 +4295,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4503,7 +4503,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -4820,7 +4820,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -5044,7 +5044,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5234,7 +5234,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -5358,7 +5358,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -5520,7 +5520,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -6201,7 +6201,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7572,7 +7572,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -7746,7 +7746,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8143,7 +8143,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8416,7 +8416,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8525,7 +8525,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -8782,7 +8782,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `FormVersionNotRenderable`: This form version cannot be shown.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9698,7 +9698,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -9905,7 +9905,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -10123,7 +10123,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -10333,7 +10333,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -10533,7 +10533,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -10725,7 +10725,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -10902,7 +10902,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -11067,7 +11067,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -12153,7 +12153,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `StaleAutosave`: The session has a newer version.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -12289,7 +12289,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `DraftLeaseHeld`: Being edited in another tab.
             - `StaleAutosave`: The session has a newer version.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -14207,7 +14207,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -14509,7 +14509,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -14810,7 +14810,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -14933,7 +14933,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
             - `PreviewDigestChanged`: The impact has changed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -15159,7 +15159,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -15351,7 +15351,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -15480,9 +15480,10 @@ paths:
       operationId: adjudicate
       tags:
         - Screening
-      summary: Settle a conflict
+      summary: Settle a conflict, or overrule an outcome
       description: |-
-        For somebody who did not vote on the study. The adjudication applies until one of the votes is corrected.
+        For somebody who did not vote on the study, unless the profile allows `consensus`. The adjudication applies until the
+        votes change. With `overruleReason`, an administrator can also decide a study that is Included or Excluded.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -15539,7 +15540,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -15642,6 +15643,165 @@ paths:
         - LockNotHeld
         - LockUnavailable
         - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/decision/withdraw:
+    post:
+      operationId: withdrawVote
+      tags:
+        - Screening
+      summary: Withdraw my vote
+      description: |-
+        Recomputes the outcome and frees the slot. The vote stays in the history. A new vote has no `baseDecision`.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawVoteRequest"
+            example:
+              baseDecision: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DecisionReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+                studyVersion: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: WithdrawVote
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
   /v1/projects/{project}/studies/{study}/profiles/{profile}:
     get:
       operationId: getScreening
@@ -15650,7 +15810,7 @@ paths:
       summary: Read a study's screening
       description: |-
         A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
-        outcome; those who are reviewers too, only once the study needs no more votes.
+        outcome; those who are reviewers too, only once the outcome is no longer Pending.
 
         Any role in the project may do this.
       parameters:
@@ -15740,7 +15900,7 @@ paths:
         - Screening
       summary: Read the history of a screening outcome
       description: |-
-        Every vote, correction, adjudication and re-evaluation with the outcome after it, oldest first.
+        Every vote, correction, withdrawal, adjudication and re-evaluation with the outcome after it, oldest first.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -16642,7 +16802,7 @@ paths:
             - `TaskHeld`: Held by somebody else.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -17051,7 +17211,7 @@ paths:
             - `TaskHeld`: Held by somebody else.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -17245,7 +17405,7 @@ paths:
             - `TaskHeld`: Held by somebody else.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -17706,7 +17866,7 @@ paths:
             - `TaskHeld`: Held by somebody else.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -17972,7 +18132,7 @@ paths:
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -18439,7 +18599,7 @@ paths:
             - `StepLocked`: Not open yet.
             - `StageCompleted`: The stage is completed.
             - `AlreadyDecided`: Already decided.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -19070,7 +19230,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -19993,7 +20153,7 @@ paths:
             - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -20323,7 +20483,7 @@ paths:
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
             - `AlreadyDecided`: Already decided.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -23494,7 +23654,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: Some answers need attention.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -23746,6 +23906,13 @@ components:
             type: string
             format: uuid
           description: The outcome's `inputs` as the adjudicator saw them.
+        overruleReason:
+          type:
+            - string
+            - "null"
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Why an administrator overrules the outcome. Needed unless it is a conflict.
       additionalProperties: false
     AdjudicateRequestOrNull:
       type:
@@ -23802,7 +23969,20 @@ components:
             type: string
             format: uuid
           description: The outcome's `inputs` as the adjudicator saw them.
+        overruleReason:
+          type:
+            - string
+            - "null"
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Why an administrator overrules the outcome. Needed unless it is a conflict.
       additionalProperties: false
+    AdjudicationOrigin:
+      type: string
+      description: "`consensus`: settled by somebody who voted. `overrule`: an administrator set the votes aside."
+      enum:
+        - consensus
+        - overrule
     AdmittingSettings:
       type: object
       description: The stage settings under which a reviewer got a slot.
@@ -23957,6 +24137,12 @@ components:
           minimum: 2
           maximum: 100
           description: The number of votes in majority mode.
+        consensus:
+          type: boolean
+          description: An administrator or reconciler who voted on a study may also adjudicate it.
+        reasonsMustMatch:
+          type: boolean
+          description: Exclusions that give different reasons are a Conflict.
     AgreementCell:
       type: object
       description: A cell of a contingency table.
@@ -23997,6 +24183,16 @@ components:
           minimum: 2
           maximum: 100
           description: The number of votes in majority mode.
+        consensus:
+          type:
+            - boolean
+            - "null"
+          description: An administrator or reconciler who voted on a study may also adjudicate it.
+        reasonsMustMatch:
+          type:
+            - boolean
+            - "null"
+          description: Exclusions that give different reasons are a Conflict.
       additionalProperties: false
     AgreementMode:
       type: string
@@ -24568,7 +24764,7 @@ components:
         - type: urn:evidenced:problem:at-capacity
           title: No reviewer slot is free
           status: 409
-          detail: All reviewer slots on this study are taken. Your draft is kept.
+          detail: All reviewer slots on this study are taken.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: AtCapacity
           retryable: false
@@ -26308,7 +26504,7 @@ components:
           description: Where the answers are stored when the form's slot was refused.
     DecisionView:
       type: object
-      description: A vote or an adjudication.
+      description: A vote, its withdrawal or an adjudication.
       required:
         - id
         - authorId
@@ -26372,11 +26568,22 @@ components:
           type: string
           format: uuid
           description: The adoption that brought this from another tool. Its time is that of the adoption.
+        origin:
+          $ref: "#/components/schemas/AdjudicationOrigin"
+          description: Of an adjudication. Left out when somebody who did not vote settled a conflict.
+        overruleReason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Why the outcome was overruled.
+        withdrawn:
+          type: boolean
+          description: This withdraws the vote `previousId`, whose `decision` it repeats.
     DecisionViewOrNull:
       type:
         - object
         - "null"
-      description: A vote or an adjudication.
+      description: A vote, its withdrawal or an adjudication.
       required:
         - id
         - authorId
@@ -26440,6 +26647,17 @@ components:
           type: string
           format: uuid
           description: The adoption that brought this from another tool. Its time is that of the adoption.
+        origin:
+          $ref: "#/components/schemas/AdjudicationOrigin"
+          description: Of an adjudication. Left out when somebody who did not vote settled a conflict.
+        overruleReason:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Why the outcome was overruled.
+        withdrawn:
+          type: boolean
+          description: This withdraws the vote `previousId`, whose `decision` it repeats.
     DefinitionEventKind:
       type: string
       description: "What happened. `forceCompleted`: the stage was completed despite blockers."
@@ -27401,7 +27619,7 @@ components:
         - type: urn:evidenced:problem:enough-reviewers
           title: Enough reviewers
           status: 409
-          detail: This study now has enough reviewers. Your draft is kept.
+          detail: This study now has enough reviewers.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: EnoughReviewers
           retryable: false
@@ -27748,7 +27966,7 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: Unique in the profile.
+          description: Unique in the profile. Keep it when the label is reworded, so that earlier votes count under the new label.
         label:
           type: string
           maxLength: 400
@@ -27771,7 +27989,7 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: Unique in the profile.
+          description: Unique in the profile. Keep it when the label is reworded, so that earlier votes count under the new label.
         label:
           type: string
           maxLength: 400
@@ -28533,7 +28751,7 @@ components:
         - type: urn:evidenced:problem:fenced
           title: A definition is changing
           status: 409
-          detail: A definition this depends on is being changed right now. Your draft is kept; please try again shortly.
+          detail: A definition this depends on is being changed right now. Please try again shortly.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Fenced
           retryable: true
@@ -30387,7 +30605,7 @@ components:
         - type: urn:evidenced:problem:locked
           title: The study is being updated in bulk
           status: 409
-          detail: This study is held by a bulk update. Your draft is kept; please try again in a few minutes.
+          detail: This study is held by a bulk update. Please try again in a few minutes.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Locked
           retryable: true
@@ -32499,7 +32717,7 @@ components:
         - type: urn:evidenced:problem:publication-in-progress
           title: A publication is running
           status: 409
-          detail: A new version of this form is being published. Your draft is kept; please try again shortly.
+          detail: A new version is being published. Please try again shortly.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: PublicationInProgress
           retryable: true
@@ -33521,6 +33739,9 @@ components:
         completeAndDecide:
           $ref: "#/components/schemas/CompleteAndDecideRequestOrNull"
           description: The body of CompleteAndDecide.
+        withdrawVote:
+          $ref: "#/components/schemas/WithdrawVoteRequestOrNull"
+          description: The body of WithdrawVote.
       additionalProperties: false
     RequestedReviewPage:
       type: object
@@ -33732,7 +33953,7 @@ components:
         - type: urn:evidenced:problem:retryable-conflict
           title: Busy
           status: 409
-          detail: Busy, your draft is safe. Please try again.
+          detail: Another change came at the same time. Nothing was changed; please try again.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: RetryableConflict
           retryable: true
@@ -34074,7 +34295,7 @@ components:
           description: Finally excluded.
     ScreeningResult:
       type: string
-      description: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide."
+      description: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide, or in `tieBreak` mode a third voter."
       enum:
         - Pending
         - Included
@@ -34745,7 +34966,7 @@ components:
         - type: urn:evidenced:problem:stage-completed
           title: The stage is completed
           status: 409
-          detail: This stage is completed. Send the change as a change request. Your draft is kept.
+          detail: This stage is completed. Its work changes only by a change request, or after it is reopened.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StageCompleted
           retryable: false
@@ -35351,7 +35572,7 @@ components:
         - type: urn:evidenced:problem:stale-base
           title: The base version has changed
           status: 409
-          detail: The data has changed since you loaded it. Your draft is kept; compare the two versions and save again.
+          detail: The data has changed since you loaded it. Load it again and repeat the change.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StaleBase
           retryable: false
@@ -35523,7 +35744,7 @@ components:
         - type: urn:evidenced:problem:store-full
           title: The store is full
           status: 503
-          detail: The store has no space left. Nothing was changed; your draft is safe.
+          detail: The store has no space left. Nothing was changed.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StoreFull
           retryable: true
@@ -35571,7 +35792,7 @@ components:
         - type: urn:evidenced:problem:store-unavailable
           title: The store is unavailable
           status: 503
-          detail: The store cannot be reached right now. Nothing was changed; your draft is safe.
+          detail: The store cannot be reached right now. Nothing was changed.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StoreUnavailable
           retryable: true
@@ -36530,7 +36751,7 @@ components:
           description: "With `heldByAnotherStudy`: which study."
     ValidationFailed:
       type: object
-      description: Some answers need attention. Some values are invalid; nothing was saved.
+      description: The content is not valid. Some values are invalid; nothing was saved.
       required:
         - type
         - title
@@ -36586,7 +36807,7 @@ components:
             $ref: "#/components/schemas/ValidationError"
       examples:
         - type: urn:evidenced:problem:validation-failed
-          title: Some answers need attention
+          title: The content is not valid
           status: 409
           detail: "Nothing was saved: see `errors` for details."
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
@@ -36788,6 +37009,9 @@ components:
           format: int64
           minimum: 1
           description: The version it was made under.
+        origin:
+          $ref: "#/components/schemas/AdjudicationOrigin"
+          description: Only adjudications have one.
     WithdrawRequest:
       type: object
       description: Which version is withdrawn.
@@ -36849,6 +37073,44 @@ components:
             format: uuid
           description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
             An empty list declares that none were shown.
+      additionalProperties: false
+    WithdrawVoteRequest:
+      type: object
+      description: Withdraws the caller's vote.
+      required:
+        - baseDecision
+      properties:
+        baseDecision:
+          type: string
+          format: uuid
+          description: The vote.
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
+      additionalProperties: false
+    WithdrawVoteRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: Withdraws the caller's vote.
+      required:
+        - baseDecision
+      properties:
+        baseDecision:
+          type: string
+          format: uuid
+          description: The vote.
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text.
       additionalProperties: false
     WorkPage:
       type: object

@@ -338,7 +338,7 @@ outcomes:
 
       - `session`: the session has a newer version than `baseVersion` (Save, Complete, Fix, Upgrade, Withdraw).
       - `answers`: an answer that another form of the same author shares was changed there; `answers` has both values.
-      - `decision`, `votes`: the caller's vote, the adjudication or the adjudicated votes changed (Decide, Adjudicate).
+      - `decision`, `votes`: the caller's vote, the adjudication or the adjudicated votes changed (Decide, WithdrawVote, Adjudicate).
       - `profile`, `profileVersion`: the profile changed, or votes under that version no longer count.
       - `batchPlan`: another batch was opened (OpenBatch).
       - `membership`: the person's roles changed (SetMember).

@@ -121,19 +121,34 @@ const struct evd_ctl_verb evd_ctl_verb_conflict_list = {
     .run = list_conflicts,
 };
 
-static enum evd_ctl_exit resolve_conflict(struct evd_ctl *ctl) {
+/* The members that an adjudication and an overrule share. The caller owns *ret_body. */
+static enum evd_ctl_exit begin_adjudication(struct evd_ctl *ctl, struct evd_text *ret_profile, json_t **ret_body) {
     struct evd_text profile, version;
-    if (ctl->operand_count < 3) return evd_ctl_misuse(ctl, "Give the stage and the ids of the conflicting votes.");
     enum evd_ctl_exit status = look_up(ctl, EVD_CTL_PATH_GET_STAGE, first_id(ctl), "profileId", &profile);
     if (status != EVD_CTL_DONE) return status;
     if (profile.size_bytes == 0) return EVD_CTL_FAIL(ctl, "This stage has no screening profile.");
     status = look_up(ctl, EVD_CTL_PATH_GET_PROFILE, profile.bytes, "publishedVersion", &version);
     if (status != EVD_CTL_DONE) return status;
+    *ret_profile = profile;
+    *ret_body = json_pack("{s:I, s:s, s:s*}", "profileVersion", number_in(version), "decision",
+                          evd_ctl_value(ctl, EVD_CTL_OPTION_DECISION), "reason",
+                          evd_ctl_value(ctl, EVD_CTL_OPTION_EXCLUSION_REASON));
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit send_adjudication(struct evd_ctl *ctl, json_t *body) {
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_ADJUDICATE, first_id(ctl), NULL);
-    json_t *body = json_pack("{s:I, s:s, s:s*, s:o}", "profileVersion", number_in(version), "decision",
-                             evd_ctl_value(ctl, EVD_CTL_OPTION_DECISION), "reason",
-                             evd_ctl_value(ctl, EVD_CTL_OPTION_EXCLUSION_REASON), "inputs", further_ids(ctl));
     return evd_ctl_make(ctl, &call, body, evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY));
+}
+
+static enum evd_ctl_exit resolve_conflict(struct evd_ctl *ctl) {
+    struct evd_text profile = {0};
+    json_t *body = NULL;
+    if (ctl->operand_count < 3) return evd_ctl_misuse(ctl, "Give the stage and the ids of the conflicting votes.");
+    enum evd_ctl_exit status = begin_adjudication(ctl, &profile, &body);
+    if (status != EVD_CTL_DONE) return status;
+    json_object_set_new(body, "inputs", further_ids(ctl));
+    return send_adjudication(ctl, body);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_conflict_resolve = {
@@ -142,6 +157,38 @@ const struct evd_ctl_verb evd_ctl_verb_conflict_resolve = {
     .summary = "Adjudicate a conflict.",
     .details = "The votes are the ids that `conflict list` prints. It is refused if one was corrected since.",
     .run = resolve_conflict,
+};
+
+static enum evd_ctl_exit overrule_outcome(struct evd_ctl *ctl) {
+    struct evd_text profile = {0};
+    struct evd_ctl_answer response;
+    json_t *body = NULL;
+    enum evd_ctl_exit status = begin_adjudication(ctl, &profile, &body);
+    if (status != EVD_CTL_DONE) return status;
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_GET_SCREENING, profile.bytes, NULL);
+    status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) {
+        json_decref(body);
+        return status;
+    }
+    json_t *outcome = json_object_get(response.json, "outcome");
+    json_object_set_new(body, "inputs", json_incref(json_object_get(outcome, "inputs")));
+    if (json_object_get(outcome, "adjudicationId") != NULL)
+        json_object_set(body, "baseDecision", json_object_get(outcome, "adjudicationId"));
+    json_object_set_new(body, "overruleReason", json_string(evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
+    bool is_pending = outcome == NULL || strcmp(evd_ctl_member(outcome, "finalResult"), "Pending") == 0;
+    evd_ctl_answer_done(&response);
+    if (!is_pending) return send_adjudication(ctl, body);
+    json_decref(body);
+    return EVD_CTL_FAIL(ctl, "This study still needs votes, so it has no outcome to overrule.");
+}
+
+const struct evd_ctl_verb evd_ctl_verb_conflict_overrule = {
+    ON_ID("conflict overrule", "STAGE", 1, EVD_CTL_CHANGING | EVD_CTL_TAKES(EXCLUSION_REASON),
+          EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(DECISION) | EVD_CTL_TAKES(REASON)),
+    .summary = "Overrule a study's screening outcome.",
+    .details = "It works also where the votes agree. They are kept.",
+    .run = overrule_outcome,
 };
 
 static enum evd_ctl_exit list_claims(struct evd_ctl *ctl) {

@@ -194,10 +194,10 @@ struct evd_outcome evd_conflicts_refuse(const struct evd_form_session *session, 
     struct evd_form_session after = *session;
     evd_conflicts_resolve(&after, changes, arena);
     if (after.conflicts.items == NULL || after.conflicts.count == 0) return evd_ok();
-    return (struct evd_outcome){
-        .code = EVD_CONFLICTED_LEGACY_ANSWER,
-        .detail = evd_text_print(arena,
-                                 "Question " EVD_TEXT_FMT " was adopted with conflicting values. Answer or withdraw "
-                                 "it first; the session's `conflictingAnswers` lists them. Your draft is kept.",
-                                 EVD_TEXT_ARG(after.conflicts.items->question))};
+    return (struct evd_outcome){.code = EVD_CONFLICTED_LEGACY_ANSWER,
+                                .detail = evd_text_print(arena,
+                                                         "Question " EVD_TEXT_FMT
+                                                         " was adopted with conflicting values. Answer or withdraw "
+                                                         "it first; the session's `conflictingAnswers` lists them.",
+                                                         EVD_TEXT_ARG(after.conflicts.items->question))};
 }

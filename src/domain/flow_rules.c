@@ -39,19 +39,6 @@ bool evd_flow_rules_init(struct evd_flow_rules *rules, const struct evd_workflow
     return true;
 }
 
-/* The label of the first reason on the profile's list that any of the votes gives. */
-static struct evd_text reason_of(const struct evd_flow_profile *profile, const struct evd_vote *votes, size_t count) {
-    for (int64_t age = 0; age < profile->head->published_seq && profile->versions[age] != NULL; age++) {
-        const struct evd_profile_definition *definition = profile->versions[age]->definition;
-        for (size_t at = 0; at < definition->reasons.count; at++)
-            for (size_t i = 0; i < count; i++)
-                if (evd_text_equal(votes[i].reason, definition->reasons.items[at].id) &&
-                    evd_vote_counts(&votes[i], profile->head))
-                    return definition->reasons.items[at].label;
-    }
-    return EVD_TEXT("");
-}
-
 static struct evd_flow_result screen(const struct evd_flow_profile *profile, const struct evd_study *study,
                                      bool is_full_text, struct evd_arena *arena) {
     struct evd_flow_result result = {.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED};
@@ -61,8 +48,7 @@ static struct evd_flow_result screen(const struct evd_flow_profile *profile, con
     if (outcome->final.value == EVD_SCREENING_INCLUDED) result.key = EVD_FLOW_INCLUDED;
     if (outcome->final.value != EVD_SCREENING_EXCLUDED) return result;
     result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
-    if (!evd_uuid_is_nil(outcome->adjudication)) result.reason = reason_of(profile, entry->adjudication, 1);
-    if (result.reason.size_bytes == 0) result.reason = reason_of(profile, entry->votes.items, entry->votes.count);
+    result.reason = evd_screening_reason_label(entry, profile->head, profile->versions);
     return result;
 }
 

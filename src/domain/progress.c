@@ -30,7 +30,7 @@ static void add_form(struct evd_progress_entry *entry, const struct evd_form_sum
 static enum evd_progress_state screening_state(const struct evd_screening_outcome *outcome) {
     if (outcome->final.value == EVD_SCREENING_INCLUDED) return EVD_COUNTED_INCLUDED;
     if (outcome->final.value == EVD_SCREENING_EXCLUDED) return EVD_COUNTED_EXCLUDED;
-    if (outcome->candidate.value == EVD_SCREENING_CONFLICT) return EVD_COUNTED_CONFLICT;
+    if (outcome->final.value == EVD_SCREENING_CONFLICT) return EVD_COUNTED_CONFLICT;
     return outcome->inputs.count > 0 ? EVD_COUNTED_STARTED : EVD_COUNTED_UNTOUCHED;
 }
 

@@ -5,6 +5,8 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
+#include <assert.h>
+
 evd_uuid evd_profile_version_id(const struct evd_profile *profile, int64_t seq) {
     return evd_made_id("profileVersion", profile->base.project_id, profile->base.id, (uint64_t)seq);
 }
@@ -23,55 +25,130 @@ const struct evd_vote *evd_screening_vote(const struct evd_profile_summary *entr
     return NULL;
 }
 
+const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary *entry, evd_uuid reviewer) {
+    for (size_t i = 0; i < entry->withdrawals.count; i++)
+        if (evd_uuid_equal(entry->withdrawals.items[i].reviewer, reviewer)) return &entry->withdrawals.items[i];
+    return NULL;
+}
+
 bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile) {
     return vote != NULL && vote->profile_seq >= profile->counted_from_seq;
+}
+
+static bool is_split(const struct evd_screening_outcome *tally) {
+    return tally->includes > 0 && tally->excludes > 0;
 }
 
 static int64_t votes_needed(const struct evd_agreement *agreement, const struct evd_screening_outcome *tally) {
     if (agreement->mode.value == EVD_AGREEMENT_SINGLE) return 1;
     if (agreement->mode.value == EVD_AGREEMENT_MAJORITY) return agreement->reviewers;
-    bool disagree = tally->includes > 0 && tally->excludes > 0;
-    return agreement->mode.value == EVD_AGREEMENT_TIE_BREAK && disagree ? 3 : 2;
+    return agreement->mode.value == EVD_AGREEMENT_TIE_BREAK && is_split(tally) ? 3 : 2;
 }
 
-static enum evd_screening_result candidate_of(int mode, const struct evd_screening_outcome *tally) {
+static struct evd_screening_outcome tally_of(const struct evd_profile_summary *entry,
+                                             const struct evd_profile *profile) {
+    struct evd_screening_outcome tally = {.profile_seq = profile->published_seq};
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        const struct evd_vote *vote = &entry->votes.items[i];
+        if (!evd_vote_counts(vote, profile)) continue;
+        tally.includes += vote->verdict.value == EVD_VERDICT_INCLUDE;
+        tally.excludes += vote->verdict.value == EVD_VERDICT_EXCLUDE;
+    }
+    tally.needed = votes_needed(profile->agreement, &tally);
+    return tally;
+}
+
+static bool gives_reason(const struct evd_vote *vote, const struct evd_profile *profile) {
+    return evd_vote_counts(vote, profile) && vote->reason.size_bytes > 0;
+}
+
+static bool reasons_differ(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    const struct evd_vote *first = NULL;
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        const struct evd_vote *vote = &entry->votes.items[i];
+        if (!gives_reason(vote, profile)) continue;
+        if (first == NULL) first = vote;
+        if (!evd_text_equal(first->reason, vote->reason)) return true;
+    }
+    return false;
+}
+
+static enum evd_screening_result candidate_of(const struct evd_profile_summary *entry,
+                                              const struct evd_profile *profile,
+                                              const struct evd_screening_outcome *tally) {
+    int mode = profile->agreement->mode.value;
     bool by_majority = mode == EVD_AGREEMENT_TIE_BREAK || mode == EVD_AGREEMENT_MAJORITY;
     if (tally->includes + tally->excludes < tally->needed) return EVD_SCREENING_PENDING;
-    if (by_majority ? tally->includes == tally->excludes : tally->includes > 0 && tally->excludes > 0)
-        return EVD_SCREENING_CONFLICT;
-    return tally->includes > tally->excludes ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
+    if (by_majority ? tally->includes == tally->excludes : is_split(tally)) return EVD_SCREENING_CONFLICT;
+    if (tally->includes > tally->excludes) return EVD_SCREENING_INCLUDED;
+    return profile->agreement->reasons_must_match && reasons_differ(entry, profile) ? EVD_SCREENING_CONFLICT
+                                                                                    : EVD_SCREENING_EXCLUDED;
+}
+
+static enum evd_screening_result result_of(const struct evd_vote *vote) {
+    return vote->verdict.value == EVD_VERDICT_INCLUDE ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
+}
+
+static bool is_adjudicated(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    size_t counted = 0;
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        if (!evd_vote_counts(&entry->votes.items[i], profile)) continue;
+        if (!evd_uuids_contain(entry->adjudicated_inputs, entry->votes.items[i].decision)) return false;
+        counted++;
+    }
+    return entry->adjudication != NULL && counted == entry->adjudicated_inputs.count;
+}
+
+static bool awaits_tie_break(const struct evd_profile *profile, const struct evd_screening_outcome *tally) {
+    return profile->agreement->mode.value == EVD_AGREEMENT_TIE_BREAK && tally->includes == 1 && tally->excludes == 1;
+}
+
+/* Without this, a voter could silently undo an overrule by sending the same vote again. */
+static bool contradicts_overrule(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                                 enum evd_screening_result candidate) {
+    return evd_vote_counts(entry->adjudication, profile) &&
+           entry->adjudication->origin.value == EVD_ADJUDICATION_OVERRULE && candidate != EVD_SCREENING_PENDING &&
+           candidate != result_of(entry->adjudication);
 }
 
 struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_summary *entry,
                                                      const struct evd_profile *profile, struct evd_arena *arena) {
     struct evd_screening_outcome *outcome = EVD_NEW(arena, struct evd_screening_outcome);
-    outcome->profile_seq = profile->published_seq;
+    *outcome = tally_of(entry, profile);
     outcome->inputs.items = EVD_NEW_ARRAY(arena, evd_uuid, entry->votes.count);
-    for (size_t i = 0; i < entry->votes.count; i++) {
-        const struct evd_vote *vote = &entry->votes.items[i];
-        if (!evd_vote_counts(vote, profile)) continue;
-        outcome->inputs.items[outcome->inputs.count++] = vote->decision;
-        outcome->includes += vote->verdict.value == EVD_VERDICT_INCLUDE;
-        outcome->excludes += vote->verdict.value == EVD_VERDICT_EXCLUDE;
-    }
+    for (size_t i = 0; i < entry->votes.count; i++)
+        if (evd_vote_counts(&entry->votes.items[i], profile))
+            outcome->inputs.items[outcome->inputs.count++] = entry->votes.items[i].decision;
     evd_uuids_sort(outcome->inputs);
-    outcome->needed = votes_needed(profile->agreement, outcome);
-    outcome->final = outcome->candidate = evd_name_of(candidate_of(profile->agreement->mode.value, outcome));
-    if (outcome->candidate.value == EVD_SCREENING_CONFLICT && entry->adjudication != NULL &&
-        evd_uuids_match(outcome->inputs, entry->adjudicated_inputs)) {
-        bool included = entry->adjudication->verdict.value == EVD_VERDICT_INCLUDE;
-        outcome->final = evd_name_of(included ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED);
+    enum evd_screening_result candidate = candidate_of(entry, profile, outcome);
+    outcome->final = outcome->candidate = evd_name_of(candidate);
+    if (is_adjudicated(entry, profile)) {
+        outcome->final = evd_name_of(result_of(entry->adjudication));
         outcome->adjudication = entry->adjudication->decision;
+        if (candidate == EVD_SCREENING_PENDING) outcome->needed = (int64_t)outcome->inputs.count;
+    } else if (awaits_tie_break(profile, outcome) || contradicts_overrule(entry, profile, candidate)) {
+        outcome->final = evd_name_of(EVD_SCREENING_CONFLICT);
     }
     return outcome;
 }
 
+static bool follows_profile(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    struct evd_screening_outcome tally = tally_of(entry, profile);
+    return entry->outcome->profile_seq == profile->published_seq &&
+           (int64_t)entry->outcome->inputs.count == tally.includes + tally.excludes;
+}
+
+bool evd_screening_has_old_rules(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    const struct evd_screening_outcome *stored = entry->outcome;
+    if (stored == NULL || stored->candidate.value == EVD_SCREENING_CONFLICT || !evd_uuid_is_nil(stored->adjudication))
+        return false;
+    return follows_profile(entry, profile) &&
+           (is_adjudicated(entry, profile) ||
+            (awaits_tie_break(profile, stored) && stored->final.value == EVD_SCREENING_PENDING));
+}
+
 bool evd_screening_is_current(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
-    size_t counted = 0;
-    for (size_t i = 0; i < entry->votes.count; i++)
-        counted += evd_vote_counts(&entry->votes.items[i], profile);
-    return entry->outcome == NULL ||
-           (entry->outcome->profile_seq == profile->published_seq && entry->outcome->inputs.count == counted);
+    return entry->outcome == NULL || (follows_profile(entry, profile) && !evd_screening_has_old_rules(entry, profile));
 }
 
 static int final_result(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {
@@ -90,8 +167,26 @@ bool evd_screening_excluded_by_others(const struct evd_study *study, const struc
     return own == NULL || own->verdict.value != EVD_VERDICT_EXCLUDE;
 }
 
-bool evd_screening_revealed_others(const struct evd_profile_summary *entry, evd_uuid reviewer) {
-    return entry->revealed && entry->votes.count > (evd_screening_vote(entry, reviewer) == NULL ? 0U : 1U);
+bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid reviewer) {
+    return evd_screening_vote(entry, reviewer) != NULL || evd_screening_withdrawal(entry, reviewer) != NULL;
+}
+
+bool evd_screening_is_adjudicable(const struct evd_profile_summary *entry) {
+    if (entry->outcome->final.value == EVD_SCREENING_CONFLICT) return true;
+    return !evd_uuid_is_nil(entry->outcome->adjudication) &&
+           entry->adjudication->origin.value != EVD_ADJUDICATION_OVERRULE;
+}
+
+struct evd_name evd_adjudication_origin_of(const struct evd_profile_summary *entry,
+                                           const struct evd_decision *decision) {
+    int candidate = entry->outcome->candidate.value;
+    bool upholds_overrule = entry->adjudication != NULL &&
+                            entry->adjudication->origin.value == EVD_ADJUDICATION_OVERRULE &&
+                            entry->adjudication->verdict.value == decision->verdict.value &&
+                            (candidate == EVD_SCREENING_INCLUDED || candidate == EVD_SCREENING_EXCLUDED);
+    if (decision->overrule_reason.size_bytes > 0 || upholds_overrule) return evd_name_of(EVD_ADJUDICATION_OVERRULE);
+    return evd_screening_took_part(entry, decision->author) ? evd_name_of(EVD_ADJUDICATION_CONSENSUS)
+                                                            : (struct evd_name){0};
 }
 
 static void add_decision(struct evd_profile_summary *entry, const struct evd_decision *decision,
@@ -100,14 +195,19 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .decision = decision->base.id,
                             .verdict = decision->verdict,
                             .reason = decision->reason,
-                            .profile_seq = decision->profile_seq};
+                            .profile_seq = decision->profile_seq,
+                            .origin = decision->origin};
     if (decision->inputs.count == 0) {
-        EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), &vote);
+        const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer);
+        EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), decision->withdrawn ? NULL : &vote);
+        if (decision->withdrawn || withdrawal != NULL)
+            EVD_LIST_PUT(arena, entry->withdrawals, withdrawal, decision->withdrawn ? &vote : NULL);
         return;
     }
     entry->adjudication = evd_arena_copy(arena, &vote, sizeof vote);
     entry->adjudicated_inputs = decision->inputs;
-    if (!evd_uuids_contain(entry->adjudicators, vote.reviewer))
+    /* Listed adjudicators cannot vote, and a voter must be able to vote again. */
+    if (!evd_screening_took_part(entry, vote.reviewer) && !evd_uuids_contain(entry->adjudicators, vote.reviewer))
         EVD_LIST_PUT(arena, entry->adjudicators, NULL, &vote.reviewer);
 }
 
@@ -118,7 +218,7 @@ void evd_screening_apply(struct evd_study *study, const struct evd_profile *prof
     entry.profile = profile->base.id;
     if (decision != NULL) add_decision(&entry, decision, arena);
     entry.outcome = evd_screening_evaluate(&entry, profile, arena);
-    entry.revealed |= entry.outcome->candidate.value != EVD_SCREENING_PENDING;
+    entry.revealed |= entry.outcome->final.value != EVD_SCREENING_PENDING;
     entry.conflict_in =
         study->removed == NULL && entry.outcome->final.value == EVD_SCREENING_CONFLICT ? entry.profile : evd_uuid_nil();
     struct evd_canonical_summary *summary = evd_summary_change(study, arena);
@@ -130,6 +230,34 @@ static const struct evd_exclusion_reason *reason_of(const struct evd_profile_def
     for (size_t i = 0; i < definition->reasons.count; i++)
         if (evd_text_equal(definition->reasons.items[i].id, id)) return &definition->reasons.items[i];
     return NULL;
+}
+
+/* The first reason that a vote gives, on the list of the oldest version under which one was given. */
+static struct evd_text reason_of_votes(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                                       const struct evd_profile_version *const *versions) {
+    int64_t oldest = profile->published_seq;
+    for (size_t i = 0; i < entry->votes.count; i++)
+        if (gives_reason(&entry->votes.items[i], profile) && entry->votes.items[i].profile_seq < oldest)
+            oldest = entry->votes.items[i].profile_seq;
+    const struct evd_profile_version *version = versions[profile->published_seq - oldest];
+    for (size_t at = 0; version != NULL && at < version->definition->reasons.count; at++)
+        for (size_t i = 0; i < entry->votes.count; i++)
+            if (gives_reason(&entry->votes.items[i], profile) &&
+                evd_text_equal(entry->votes.items[i].reason, version->definition->reasons.items[at].id))
+                return entry->votes.items[i].reason;
+    return EVD_TEXT("");
+}
+
+struct evd_text evd_screening_reason_label(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                                           const struct evd_profile_version *const *versions) {
+    assert(profile->published_seq > 0); /* there are no votes before that */
+    bool is_settled = is_adjudicated(entry, profile) && entry->adjudication->reason.size_bytes > 0;
+    struct evd_text id = is_settled ? entry->adjudication->reason : reason_of_votes(entry, profile, versions);
+    for (int64_t age = 0; age < profile->published_seq && versions[age] != NULL; age++) {
+        const struct evd_exclusion_reason *reason = reason_of(versions[age]->definition, id);
+        if (reason != NULL) return reason->label;
+    }
+    return EVD_TEXT("");
 }
 
 static const struct evd_question_option *sub_reason_of(const struct evd_exclusion_reason *reason, struct evd_text id) {

@@ -62,7 +62,7 @@ static int64_t place(void *self) {
 
 static struct evd_outcome may_write(void *self, int64_t began_in) {
     static const struct evd_text older =
-        EVD_TEXT_INIT("An older version of the service is still running. Nothing was changed; your draft is safe. Try "
+        EVD_TEXT_INIT("An older version of the service is still running. Nothing was changed. Try "
                       "again when the upgrade is complete.");
     const struct evd_fleet *fleet = self;
     bool has_place = began_in != 0 && began_in == atomic_load(&fleet->place);

@@ -53,7 +53,8 @@ static bool is_current(const struct evd_canonical_summary *summary, const struct
         current &= found->forms[i] == NULL || evd_summary_is_current(&summary->forms.items[i], found->forms[i]);
     for (size_t i = 0; i < summary->profiles.count; i++)
         current &=
-            found->profiles[i] == NULL || evd_screening_is_current(&summary->profiles.items[i], found->profiles[i]);
+            found->profiles[i] == NULL || evd_screening_is_current(&summary->profiles.items[i], found->profiles[i]) ||
+            evd_screening_has_old_rules(&summary->profiles.items[i], found->profiles[i]); /* a job corrects these */
     return current;
 }
 

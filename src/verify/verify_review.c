@@ -12,7 +12,7 @@ enum { PAGE_KEYS = 8000 }; /* a page ends at the first study beyond this */
 struct screening_records {
     const struct evd_profile *profile;
     const struct evd_outcome_version *latest, *beyond;
-    const struct evd_decision **votes, *adjudication;
+    const struct evd_decision **votes, **withdrawals, *adjudication;
 };
 
 struct study_records {
@@ -44,7 +44,10 @@ static size_t want_records(struct evd_call *call, const struct evd_study *study,
         if (entry->adjudication != NULL) EVD_WANT(call, DECISION, entry->adjudication->decision, &found->adjudication);
         for (size_t at = 0; at < entry->votes.count; at++)
             EVD_WANT(call, DECISION, entry->votes.items[at].decision, &found->votes[at]);
-        keys += entry->votes.count + 4;
+        found->withdrawals = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, entry->withdrawals.count);
+        for (size_t at = 0; at < entry->withdrawals.count; at++)
+            EVD_WANT(call, DECISION, entry->withdrawals.items[at].decision, &found->withdrawals[at]);
+        keys += entry->votes.count + entry->withdrawals.count + 4;
     }
     return keys;
 }
@@ -77,10 +80,11 @@ static bool same_outcome(const struct evd_screening_outcome *a, const struct evd
 }
 
 static void check_vote(struct evd_call *call, const struct evd_study *study, const struct evd_vote *vote,
-                       const struct evd_decision *decision) {
+                       const struct evd_decision *decision, bool withdrawn) {
     if (!evd_verify_there(call, EVD_CHECK_SCREENING, EVD_IN_DECISION, vote->decision, decision)) return;
     bool same = evd_uuid_equal(decision->author, vote->reviewer) && decision->verdict.value == vote->verdict.value &&
-                decision->profile_seq == vote->profile_seq && evd_text_equal(decision->reason, vote->reason);
+                decision->profile_seq == vote->profile_seq && evd_text_equal(decision->reason, vote->reason) &&
+                decision->origin.value == vote->origin.value && decision->withdrawn == withdrawn;
     expect(call, EVD_CHECK_SCREENING, study, same, "a vote equal to decision", vote->decision);
 }
 
@@ -89,11 +93,13 @@ static void check_screening(struct evd_call *call, const struct evd_study *study
     if (!evd_verify_there(call, EVD_CHECK_SCREENING, EVD_IN_PROFILE, entry->profile, found->profile)) return;
     for (size_t i = 0; i < entry->votes.count; i++) {
         const struct evd_vote *vote = &entry->votes.items[i];
-        check_vote(call, study, vote, found->votes[i]);
+        check_vote(call, study, vote, found->votes[i], false);
         expect(call, EVD_CHECK_SCREENING, study, evd_screening_vote(entry, vote->reviewer) == vote,
                "one vote of reviewer", vote->reviewer);
     }
-    if (entry->adjudication != NULL) check_vote(call, study, entry->adjudication, found->adjudication);
+    for (size_t i = 0; i < entry->withdrawals.count; i++)
+        check_vote(call, study, &entry->withdrawals.items[i], found->withdrawals[i], true);
+    if (entry->adjudication != NULL) check_vote(call, study, entry->adjudication, found->adjudication, false);
     expect(call, EVD_CHECK_SCREENING, study,
            found->latest != NULL && found->beyond == NULL && same_outcome(found->latest->outcome, entry->outcome),
            "the last outcome in the history of profile", entry->profile);

@@ -1,5 +1,6 @@
 #include "evidenced/workflow/review.h"
 
+#include "evidenced/domain/blinding.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
@@ -56,13 +57,6 @@ struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct ev
     return others.count + view.own.count == 0 ? NULL : evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 
-/* With two votes the outcome gives the other one away, so it is blinded like a vote. An administrator or reconciler
- * who is also a reviewer is blinded while votes are still wanted. */
-bool evd_view_sees_votes(const struct evd_call *call, const struct evd_screening_outcome *outcome) {
-    return evd_view_sees_others(call) &&
-           (outcome->candidate.value != EVD_SCREENING_PENDING || !evd_authority_has(call->membership, EVD_CAN_EXTRACT));
-}
-
 const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     const struct evd_profile **profiles =
@@ -87,7 +81,7 @@ struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call,
         struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profiles[i], evd_call_arena(call));
         views[i].updating = !evd_screening_is_current(entry, profiles[i]);
         views[i].vote_count = (int64_t)outcome->inputs.count;
-        if (evd_view_sees_votes(call, outcome)) views[i].outcome = outcome;
+        if (evd_screening_is_visible(call->membership, outcome)) views[i].outcome = outcome;
     }
     return views;
 }

@@ -160,8 +160,10 @@ static void write_outcomes(struct evd_call *call, const struct evd_study_update 
                                               .outcome = entry->outcome,
                                               .recorded_at = call->now_ms};
         version.base.id = evd_made_id("outcomeVersion", version.study, version.profile, (uint64_t)version.seq);
+        const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, call->caller);
         if (evd_uuids_contain(entry->outcome->inputs, update->decision) ||
-            evd_uuid_equal(entry->outcome->adjudication, update->decision))
+            evd_uuid_equal(entry->outcome->adjudication, update->decision) ||
+            (withdrawal != NULL && evd_uuid_equal(withdrawal->decision, update->decision)))
             version.decision = update->decision;
         EVD_INSERT_RECORD(call, outcome_version, &version);
     }

@@ -90,7 +90,7 @@ const rights: [Role[], string[]][] = [
     'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'listFences', 'releaseFence',
     'listDefinitionEvents', 'publishStageSettings', 'completeStage', 'reopenStage', 'approveChange', 'cancelOperation',
   ]],
-  [['reviewer'], ['nextStudy', 'claimStudy', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'completeAndDecide', 'duplicateUnit']],
+  [['reviewer'], ['nextStudy', 'claimStudy', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'withdrawVote', 'completeAndDecide', 'duplicateUnit']],
   [['admin', 'reconciler'], ['listClaims', 'listConflicts', 'listOutcomes', 'adjudicate']],
   [['admin', 'reconciler'], ['listTasks', 'listOwnTasks', 'nextTask', 'startTask', 'releaseTask', 'getComparison', 'putReconciliationDraft', 'saveReconciliation', 'completeReconciliation', 'requestReview']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getGold', 'raiseQuery', 'listQueries']], // further limits: gold.test.ts

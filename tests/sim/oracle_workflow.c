@@ -60,16 +60,15 @@ static const struct evd_decision *newest_by(const void **all, size_t count, evd_
 
 static int result_of(int mode, const struct votes *votes, const struct evd_decision *adjudication) {
     size_t excludes = votes->counted - votes->includes, settled = 0;
-    bool split = excludes > 0 && votes->includes > 0, tie_break = mode == EVD_AGREEMENT_TIE_BREAK;
-    if (votes->counted < (mode == EVD_AGREEMENT_SINGLE ? 1U : 2U + (tie_break && split))) return EVD_SCREENING_PENDING;
-    if (!split || (tie_break && excludes != votes->includes))
-        return votes->includes > excludes ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
-    if (adjudication == NULL || adjudication->inputs.count != votes->counted) return EVD_SCREENING_CONFLICT;
-    for (size_t i = 0; i < votes->counted; i++)
-        for (size_t k = 0; k < votes->counted; k++)
+    for (size_t i = 0; adjudication != NULL && i < votes->counted; i++)
+        for (size_t k = 0; k < adjudication->inputs.count; k++)
             settled += evd_uuid_equal(votes->ids[i], adjudication->inputs.items[k]);
-    if (settled < votes->counted) return EVD_SCREENING_CONFLICT;
-    return adjudication->verdict.value == EVD_VERDICT_INCLUDE ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
+    if (adjudication != NULL && settled == votes->counted && settled == adjudication->inputs.count)
+        return adjudication->verdict.value == EVD_VERDICT_INCLUDE ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
+    if (votes->counted < (mode == EVD_AGREEMENT_SINGLE ? 1U : 2U)) return EVD_SCREENING_PENDING;
+    if (excludes > 0 && votes->includes > 0 && (mode != EVD_AGREEMENT_TIE_BREAK || excludes == votes->includes))
+        return EVD_SCREENING_CONFLICT;
+    return votes->includes > excludes ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
 }
 
 static struct votes count_votes(struct sim *sim, uint64_t instant, evd_uuid study) {
@@ -79,6 +78,7 @@ static struct votes count_votes(struct sim *sim, uint64_t instant, evd_uuid stud
     const void **all = sim_all(sim, instant, EVD_IN_DECISION, &count);
     for (unsigned i = 0; i < SIM_REVIEWERS; i++) {
         const struct evd_decision *vote = newest_by(all, count, study, sim_person(i));
+        if (vote != NULL && vote->withdrawn) continue;
         votes.voters += vote != NULL;
         if (vote == NULL || !still_counts(vote->profile_seq, profile->policies.items, profile->policies.count))
             continue;

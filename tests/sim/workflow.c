@@ -9,6 +9,7 @@
 #include "evidenced/domain/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/tasks.h"
+#include "commands/gold/views.h"
 
 /* Bodies are JSON with single quotes and $variables. */
 #define SESSION "'stage':$stage,'baseVersion':$base,'draft':$draft"
@@ -53,6 +54,7 @@ static const struct action {
     {&evd_command_decide, 25, ANY_PROFILE, "{" VOTE ",'baseDecision':$vote}"},
     {&evd_command_complete_and_decide, 5, SIM_COMBINED,
      "{'complete':" SAVE ",'decide':{" VOTE ",'baseDecision':$vote}}"},
+    {&evd_command_withdraw_vote, 3, ANY_PROFILE, "{'baseDecision':$vote}"},
     {&evd_command_adjudicate, 6, ANY_PROFILE, "{" VOTE ",'inputs':$inputs}"},
     {&evd_command_correct_study, 2, ANY, "{'metadataVersion':$metadata,'set':{'title':$newId}}"},
     {&evd_command_next_task, 4, ANY, NULL},

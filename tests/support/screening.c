@@ -19,6 +19,7 @@
 char *screening_body(const struct evd_command *command) {
     if (command == &evd_command_decide) return json_of("{" VOTE "}");
     if (command == &evd_command_adjudicate) return json_of("{" VOTE ",'inputs':[]}");
+    if (command == &evd_command_withdraw_vote) return json_of("{'baseDecision':" SOME_ID "}");
     if (command == &evd_command_set_retrieval) return json_of("{'status':'sought'}");
     if (command == &evd_command_complete_and_decide) return json_of(COMPLETE_AND_DECIDE, SOME_ID);
     if (command == &evd_command_duplicate_unit) return json_of(DUPLICATE, SOME_ID, SOME_ID);
@@ -139,6 +140,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
+    step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
     step(&run, &evd_command_get_progress, 0, 6, NULL);
     step(&run, &evd_command_rebuild_progress, 0, 5, NULL);

@@ -13,18 +13,39 @@ const struct evd_profile_summary *evd_screening_find(const struct evd_study *stu
 /** The reviewer's current vote, or NULL. */
 const struct evd_vote *evd_screening_vote(const struct evd_profile_summary *entry, evd_uuid reviewer);
 
+/** The reviewer's withdrawal of their vote, or NULL. A new vote replaces it. */
+const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary *entry, evd_uuid reviewer);
+
+/** Has the reviewer a vote or a withdrawn vote? */
+bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid reviewer);
+
 /** Does the vote count under the profile's publication policy? False for NULL. */
 bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile);
 
 /**
  * The outcome of the entry's votes under the profile as it is now. The candidate result is Pending until the agreement
- * mode has its votes. The final result is the candidate, unless that is a Conflict whose exact votes were adjudicated.
+ * mode has its votes. The final result is the first of these that applies:
+ *   - the verdict of an adjudication of exactly these votes, whatever the mode; no more votes are needed then;
+ *   - Conflict, for a tie that waits for its third vote, or for changed votes that contradict an overrule;
+ *   - the candidate.
  */
 struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_summary *entry,
                                                      const struct evd_profile *profile, struct evd_arena *arena);
 
-/** Was the entry's outcome evaluated under the profile's current version and policy? */
+/** Was the entry's outcome evaluated under the profile's current version and policy, and by today's rules? */
 bool evd_screening_is_current(const struct evd_profile_summary *entry, const struct evd_profile *profile);
+
+/** Is the outcome one that 0.2.0 stored wrongly: a tie as Pending, or an adjudication voided by a change of mode? */
+bool evd_screening_has_old_rules(const struct evd_profile_summary *entry, const struct evd_profile *profile);
+
+/**
+ * The reason of an Excluded study, in its newest wording; empty when none was given. It is the adjudicator's, or else
+ * the votes' reason that comes first on the list they were cast under (the oldest, if several).
+ *
+ * versions  all published versions of the profile, newest first
+ */
+struct evd_text evd_screening_reason_label(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                                           const struct evd_profile_version *const *versions);
 
 /** Is the study's final result Included? False for a NULL profile. */
 bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena);
@@ -33,10 +54,17 @@ bool evd_screening_includes(const struct evd_study *study, const struct evd_prof
 bool evd_screening_excluded_by_others(const struct evd_study *study, const struct evd_profile *profile,
                                       evd_uuid reviewer, struct evd_arena *arena);
 
-/** Does the entry hold somebody else's vote, and has its blinding been lifted at any time? */
-bool evd_screening_revealed_others(const struct evd_profile_summary *entry, evd_uuid reviewer);
+/** For an entry with an outcome: is it a Conflict, or an adjudication that can be replaced without overruling? */
+bool evd_screening_is_adjudicable(const struct evd_profile_summary *entry);
 
-/** Apply a vote or an adjudication (NULL: neither) to a mutable copy of a study, and re-evaluate its outcome. */
+/**
+ * The origin of an adjudication of the entry's outcome: overrule if it gives a reason for that or upholds an overrule,
+ * consensus if its author took part, and otherwise none.
+ */
+struct evd_name evd_adjudication_origin_of(const struct evd_profile_summary *entry,
+                                           const struct evd_decision *decision);
+
+/** Apply a decision of any kind (NULL: none) to a mutable copy of a study, and re-evaluate its outcome. */
 void evd_screening_apply(struct evd_study *study, const struct evd_profile *profile,
                          const struct evd_decision *decision, struct evd_arena *arena);
 

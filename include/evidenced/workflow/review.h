@@ -19,9 +19,6 @@ struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd
 /** NULL when nobody holds an unexpired claim. */
 struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_study *study);
 
-/** May the caller see this outcome and the votes behind it? */
-bool evd_view_sees_votes(const struct evd_call *call, const struct evd_screening_outcome *outcome);
-
 /** Read phase: the profiles in the study's summary, in its order. The next fetch fills the array. */
 const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study);
 

@@ -52,6 +52,7 @@ types:
       upgrade: "The body of Upgrade."
       withdraw: "The body of Withdraw."
       decide: "The body of Decide."
+      withdrawVote: "The body of WithdrawVote."
       adjudicate: "The body of Adjudicate."
       duplicateUnit: "The body of DuplicateUnit."
       completeAndDecide: "The body of CompleteAndDecide."

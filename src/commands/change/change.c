@@ -36,6 +36,7 @@ static void choose_command(struct change *change, const struct evd_requested_cha
                   body->complete_and_decide == NULL ? NULL : &body->complete_and_decide->complete->stage},
                  {&evd_command_decide, body->decide, NULL},
                  {&evd_command_adjudicate, body->adjudicate, NULL},
+                 {&evd_command_withdraw_vote, body->withdraw_vote, NULL},
                  {&evd_command_publish_stage_settings, body->settings, NULL}};
     for (size_t i = 0, given = 0; i < sizeof kinds / sizeof *kinds; i++) {
         if (kinds[i].request == NULL) continue;

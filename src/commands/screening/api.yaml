@@ -62,23 +62,31 @@ operations:
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, studyVersion: 3, dependentClaim: EnoughReviewers}
   Adjudicate:
     tag: Screening
-    summary: Settle a conflict
+    summary: Settle a conflict, or overrule an outcome
     description: |
-      For somebody who did not vote on the study. The adjudication applies until one of the votes is corrected.
+      For somebody who did not vote on the study, unless the profile allows `consensus`. The adjudication applies until the
+      votes change. With `overruleReason`, an administrator can also decide a study that is Included or Excluded.
     request: {profileVersion: 1, decision: include, inputs: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1]}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a, studyVersion: 6}
+  WithdrawVote:
+    tag: Screening
+    summary: Withdraw my vote
+    description: |
+      Recomputes the outcome and frees the slot. The vote stays in the history. A new vote has no `baseDecision`.
+    request: {baseDecision: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a, studyVersion: 4}
   GetScreening:
     tag: Screening
     summary: Read a study's screening
     description: |
       A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
-      outcome; those who are reviewers too, only once the study needs no more votes.
+      outcome; those who are reviewers too, only once the outcome is no longer Pending.
     response: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, voteCount: 1, updating: false, own: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}
   ListOutcomes:
     tag: Screening
     summary: Read the history of a screening outcome
     description: |
-      Every vote, correction, adjudication and re-evaluation with the outcome after it, oldest first.
+      Every vote, correction, withdrawal, adjudication and re-evaluation with the outcome after it, oldest first.
     response: {items: [{seq: 2, at: "2026-03-01T09:00:00.000Z", outcome: {profileVersion: 1, candidateResult: Conflict, finalResult: Conflict, includes: 1, excludes: 1, needed: 2, inputs: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1]}, cause: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}], next: null}
   ListConflicts:
     tag: Screening
@@ -92,7 +100,8 @@ members:
 
 enums:
   verdict: A screening decision.
-  screening_result: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide."
+  screening_result: "`Pending`: more votes are needed. `Conflict`: an adjudicator must decide, or in `tieBreak` mode a third voter."
+  adjudication_origin: "`consensus`: settled by somebody who voted. `overrule`: an administrator set the votes aside."
   agreement_mode: |
     `single`: one vote decides. `dual`: two votes; a disagreement is adjudicated. `tieBreak`: two votes, and a third
     if they disagree. `majority`: `reviewers` votes; a tie is adjudicated.
@@ -100,10 +109,14 @@ enums:
 types:
   agreement:
     description: How votes become an outcome.
-    members: {mode: The rule., reviewers: The number of votes in majority mode.}
+    members:
+      mode: The rule.
+      reviewers: The number of votes in majority mode.
+      consensus: An administrator or reconciler who voted on a study may also adjudicate it.
+      reasonsMustMatch: Exclusions that give different reasons are a Conflict.
   exclusion_reason:
     description: A primary reason to exclude a study.
-    members: {id: Unique in the profile., subReasons: Offered once this reason is chosen.}
+    members: {id: "Unique in the profile. Keep it when the label is reworded, so that earlier votes count under the new label.", subReasons: Offered once this reason is chosen.}
   profile_definition:
     description: The criteria and rules of a screening profile.
     members:
@@ -118,6 +131,7 @@ types:
       decision: Include or exclude.
       reason: The id of the primary exclusion reason.
       profileVersion: The version it was made under.
+      origin: Only adjudications have one.
   screening_outcome:
     description: The collective result of the votes that count.
     members:
@@ -144,7 +158,7 @@ types:
       profileVersion: "Its number."
       definition: "The criteria and rules."
   decision_view:
-    description: "A vote or an adjudication."
+    description: "A vote, its withdrawal or an adjudication."
     members:
       authorId: "Who decided."
       decision: "Include or exclude."
@@ -154,6 +168,9 @@ types:
       profileVersion: "The version whose criteria the person saw."
       previousId: "The decision it replaces."
       inputs: "Of an adjudication: the votes it settles."
+      origin: "Of an adjudication. Left out when somebody who did not vote settled a conflict."
+      overruleReason: "Why the outcome was overruled."
+      withdrawn: "This withdraws the vote `previousId`, whose `decision` it repeats."
       unblinded: "The vote is not independent: its author could have read other votes first."
   screening_entry_view:
     description: "The screening of a study under one profile."
@@ -215,6 +232,12 @@ types:
       profileVersion: "The version whose criteria the person saw."
       baseDecision: "The adjudication in force, to replace it."
       inputs: "The outcome's `inputs` as the adjudicator saw them."
+      overruleReason: "Why an administrator overrules the outcome. Needed unless it is a conflict."
+  withdraw_vote_request:
+    description: "Withdraws the caller's vote."
+    members:
+      baseDecision: "The vote."
+      notes: "Free text."
   complete_and_decide_request:
     description: "A Complete and a vote in one stage."
     members:

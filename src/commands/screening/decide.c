@@ -1,5 +1,7 @@
-/* Screening decisions: a vote or its correction, alone or with a completed form, and an adjudication. */
+/* Screening decisions: a vote or its correction, alone or with a completed form, its withdrawal, and an adjudication.
+ */
 #include "commands/session/session.h"
+#include "evidenced/domain/blinding.h"
 #include "evidenced/domain/screening.h"
 
 struct deciding {
@@ -38,6 +40,11 @@ static void read_decision(struct evd_call *call, struct deciding *state) {
              &state->version);
 }
 
+static void read_unneeded_claim(struct evd_call *call, struct deciding *state, const struct evd_form *form) {
+    state->unneeded = evd_claim_find(state->at.update->study, form->base.id, call->caller);
+    if (state->unneeded != NULL) evd_claim_want_draft(call, state->at.update->study, state->unneeded, &state->draft);
+}
+
 static void read_vote(struct evd_call *call, struct deciding *state, const struct evd_decide_request *request) {
     state->decision = DECISION_OF(request);
     read_decision(call, state);
@@ -50,8 +57,7 @@ static void read_vote(struct evd_call *call, struct deciding *state, const struc
     if (request->verdict.value == EVD_VERDICT_INCLUDE)
         state->workload = evd_workload_read(call, call->caller, dependent);
     else if (state->session == NULL)
-        state->unneeded = evd_claim_find(state->at.update->study, dependent->form->base.id, call->caller);
-    if (state->unneeded != NULL) evd_claim_want_draft(call, state->at.update->study, state->unneeded, &state->draft);
+        read_unneeded_claim(call, state, dependent->form);
 }
 
 static const struct evd_profile_summary *entry_of(const struct deciding *state) {
@@ -67,11 +73,12 @@ static bool has_room(const struct deciding *state) {
     const struct evd_profile_summary *entry = entry_of(state);
     if (entry->outcome == NULL)
         return evd_summary_of(state->at.update->study)->profiles.count < EVD_LIMIT_SUMMARY_FORMS;
+    if (state->decision.withdrawn) return entry->withdrawals.count < EVD_LIMIT_SUMMARY_MEMBERS;
     return evd_screening_vote(entry, state->decision.author) != NULL ||
            entry->votes.count + entry->adjudicators.count < EVD_LIMIT_SUMMARY_MEMBERS;
 }
 
-static struct evd_outcome refuse_decision(struct evd_call *call, const struct deciding *state) {
+static struct evd_outcome refuse_closed(struct evd_call *call, const struct deciding *state) {
     const struct evd_study_update *update = state->at.update;
     struct evd_slot slot = {state->at.rules, EVD_SLOT_PROFILE};
     if (update == NULL) return evd_study_not_found(evd_path_study(call), evd_call_arena(call));
@@ -79,26 +86,36 @@ static struct evd_outcome refuse_decision(struct evd_call *call, const struct de
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This stage has no published screening profile."));
     struct evd_outcome scopes = evd_slot_open(slot, update->workflow, update->study, evd_call_arena(call));
     if (scopes.code != EVD_OK && !(scopes.code == EVD_STAGE_COMPLETED && call->approved)) return scopes;
+    if (has_room(state)) return evd_ok();
+    return (struct evd_outcome){
+        .code = EVD_SIZE_LIMIT_EXCEEDED,
+        .detail = evd_text_print(evd_call_arena(call), "A study can be screened under %d profiles, by %d people each.",
+                                 EVD_LIMIT_SUMMARY_FORMS, EVD_LIMIT_SUMMARY_MEMBERS)};
+}
+
+static struct evd_outcome refuse_decision(struct evd_call *call, const struct deciding *state) {
+    struct evd_outcome closed = refuse_closed(call, state);
+    if (closed.code != EVD_OK) return closed;
+    const struct evd_profile *profile = state->at.rules->profile;
     if (state->version == NULL) return invalid(call, state, "profileVersion", EVD_ERROR_UNKNOWN_PROFILE_VERSION);
-    if (state->version->seq < slot.rules->profile->counted_from_seq)
-        return evd_stale_number(call, "profileVersion", state->version->seq, slot.rules->profile->published_seq);
-    if (!has_room(state))
-        return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
-                                    .detail =
-                                        evd_text_print(evd_call_arena(call),
-                                                       "A study can be screened under %d profiles, by %d people each.",
-                                                       EVD_LIMIT_SUMMARY_FORMS, EVD_LIMIT_SUMMARY_MEMBERS)};
+    if (state->version->seq < profile->counted_from_seq)
+        return evd_stale_number(call, "profileVersion", state->version->seq, profile->published_seq);
     return evd_decision_check(&state->decision, state->version->definition, state->pointer, evd_call_arena(call));
+}
+
+static struct evd_outcome refuse_stale_vote(struct evd_call *call, const struct deciding *state) {
+    const struct evd_vote *own = evd_screening_vote(entry_of(state), call->caller);
+    evd_uuid current = own == NULL ? evd_uuid_nil() : own->decision;
+    if (evd_uuid_equal(state->decision.previous, current)) return evd_ok();
+    return evd_stale_id(call, "decision", state->decision.previous, current);
 }
 
 static struct evd_outcome refuse_vote(struct evd_call *call, const struct deciding *state,
                                       const struct evd_decide_request *request) {
     struct evd_outcome outcome = refuse_decision(call, state);
+    if (outcome.code == EVD_OK) outcome = refuse_stale_vote(call, state);
     if (outcome.code != EVD_OK) return outcome;
     const struct evd_vote *own = evd_screening_vote(entry_of(state), call->caller);
-    evd_uuid current = own == NULL ? evd_uuid_nil() : own->decision;
-    if (!evd_uuid_equal(request->base_decision, current))
-        return evd_stale_id(call, "decision", request->base_decision, current);
     if (!evd_uuid_is_nil(request->dependent_stage) && state->dependent == NULL)
         return invalid(call, state, "dependentStage", EVD_ERROR_NO_DEPENDENT_FORM);
     if (evd_vote_counts(own, state->at.rules->profile)) return evd_ok();
@@ -121,9 +138,13 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
     const struct evd_session_reads *session = state->session;
     struct evd_decision_receipt receipt = {
         .command_id = call->command_id, .stamp = call->stamp, .decision = state->decision.base.id};
-    state->decision.unblinded = state->decision.inputs.count == 0 &&
-                                evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS) &&
-                                evd_screening_revealed_others(entry_of(state), call->caller);
+    if (state->decision.inputs.count == 0) {
+        const struct evd_vote *withdrawal = evd_screening_withdrawal(entry_of(state), call->caller);
+        /* Agreement follows this chain to a reviewer's first vote, so withdrawing and voting again cannot raise it. */
+        if (evd_uuid_is_nil(state->decision.previous) && withdrawal != NULL)
+            state->decision.previous = withdrawal->decision;
+        state->decision.unblinded = evd_screening_was_visible(call->membership, entry_of(state), call->caller);
+    }
     EVD_INSERT_RECORD(call, decision, &state->decision);
     evd_screening_apply(update->study, state->at.rules->profile, &state->decision, evd_call_arena(call));
     evd_claim_release(update->study, state->decision.profile, call->caller, evd_call_arena(call));
@@ -168,11 +189,49 @@ const struct evd_command evd_command_decide = {
     .derive = decide_derive,
 };
 
+static void withdraw_read(struct evd_call *call) {
+    const struct evd_withdraw_vote_request *request = call->request;
+    struct deciding *state = EVD_CALL_STATE(call, deciding);
+    *state =
+        (struct deciding){.at = evd_stage_study_read(call),
+                          .decision = {.previous = request->base_decision, .notes = request->notes, .withdrawn = true}};
+    if (state->at.update == NULL) return;
+    const struct evd_vote *own = evd_screening_vote(
+        evd_screening_find(state->at.update->study, state->at.rules->settings->profile), call->caller);
+    if (own != NULL) {
+        state->decision.verdict = own->verdict;
+        state->decision.profile_seq = own->profile_seq;
+    }
+    read_decision(call, state);
+    if (state->at.rules->form != NULL) read_unneeded_claim(call, state, state->at.rules->form);
+}
+
+static struct evd_outcome withdraw_refuse(struct evd_call *call) {
+    const struct deciding *state = call->state;
+    struct evd_outcome outcome = refuse_closed(call, state);
+    if (outcome.code == EVD_OK) outcome = refuse_stale_vote(call, state);
+    if (outcome.code == EVD_OK && evd_screening_vote(entry_of(state), call->caller) == NULL)
+        return evd_outcome_of(EVD_NOT_FOUND);
+    return outcome;
+}
+
+const struct evd_command evd_command_withdraw_vote = {
+    EVD_STAGE_WORK("WithdrawVote", "/studies/{study}/decision/withdraw", EVD_CAN_EXTRACT, withdraw_vote_request,
+                   decision_receipt),
+    .scope = EVD_WRITES_STUDY,
+    .lanes = evd_lane_of_study,
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = withdraw_read,
+    .refuse = withdraw_refuse,
+    .derive = decide_derive,
+};
+
 static void adjudicate_read(struct evd_call *call) {
     const struct evd_adjudicate_request *request = call->request;
     struct deciding *state = EVD_CALL_STATE(call, deciding);
     *state = (struct deciding){.at = evd_stage_study_read(call), .pointer = "", .decision = DECISION_OF(request)};
     state->decision.inputs = request->inputs;
+    state->decision.overrule_reason = request->overrule_reason;
     read_decision(call, state);
 }
 
@@ -180,19 +239,35 @@ static struct evd_outcome adjudicate_refuse(struct evd_call *call) {
     const struct deciding *state = call->state;
     struct evd_outcome refusal = refuse_decision(call, state);
     if (refusal.code != EVD_OK) return refusal;
-    const struct evd_screening_outcome *outcome = entry_of(state)->outcome;
-    if (evd_screening_vote(entry_of(state), call->caller) != NULL)
-        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
-                           EVD_TEXT("You voted on this study, so you cannot adjudicate it."));
+    const struct evd_profile_summary *entry = entry_of(state);
+    const struct evd_screening_outcome *outcome = entry->outcome;
+    bool overrules = state->decision.overrule_reason.bytes != NULL;
+    if (overrules && !evd_authority_has(call->membership, EVD_CAN_ADMINISTER))
+        return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Only an administrator can overrule an outcome."));
+    if (overrules && evd_text_is_blank(state->decision.overrule_reason))
+        return invalid(call, state, "overruleReason", EVD_ERROR_BLANK);
+    if (evd_screening_took_part(entry, call->caller) && !state->at.rules->profile->agreement->consensus)
+        return evd_refused(
+            EVD_REASON_REVIEWED_THE_STUDY,
+            EVD_TEXT("You voted on this study, so you can decide it only if its profile allows consensus."));
     if (outcome != NULL && !evd_uuids_match(outcome->inputs, state->decision.inputs))
         return (struct evd_outcome){.code = EVD_STALE_BASE,
                                     .detail = EVD_TEXT("The votes have changed since you loaded them."),
                                     .members = EVD_TEXT("\"base\":\"votes\"")};
-    if (outcome == NULL || outcome->candidate.value != EVD_SCREENING_CONFLICT)
+    if (outcome == NULL || (!overrules && !evd_screening_is_adjudicable(entry)))
         return invalid(call, state, "inputs", EVD_ERROR_NO_CONFLICT);
+    if (outcome->final.value == EVD_SCREENING_PENDING)
+        return evd_refused(EVD_REASON_ADMISSION,
+                           EVD_TEXT("This study still needs votes, so it has no outcome to overrule."));
     if (!evd_uuid_equal(state->decision.previous, outcome->adjudication))
         return evd_stale_id(call, "decision", state->decision.previous, outcome->adjudication);
     return evd_ok();
+}
+
+static void adjudicate_derive(struct evd_call *call) {
+    struct deciding *state = call->state;
+    state->decision.origin = evd_adjudication_origin_of(entry_of(state), &state->decision);
+    write_decision(call, state);
 }
 
 const struct evd_command evd_command_adjudicate = {
@@ -204,7 +279,7 @@ const struct evd_command evd_command_adjudicate = {
         EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_STALE_BASE, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
     .read = adjudicate_read,
     .refuse = adjudicate_refuse,
-    .derive = decide_derive,
+    .derive = adjudicate_derive,
 };
 
 static void combined_read(struct evd_call *call) {

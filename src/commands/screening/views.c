@@ -1,9 +1,9 @@
 /* A study's votes and outcome, the outcome's history, and the conflicts that await adjudication. */
 #include "commands/support.h"
+#include "evidenced/domain/blinding.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
-#include "evidenced/workflow/review.h"
 
 enum { CONFLICT_PAGE = 100 };
 _Static_assert((EVD_LIMIT_SUMMARY_MEMBERS + 1) * CONFLICT_PAGE <= EVD_LIMIT_READ_KEYS,
@@ -22,6 +22,9 @@ static struct evd_decision_view *decision_view(struct evd_call *call, const stru
                                      .inputs = decision->inputs,
                                      .unblinded = decision->unblinded,
                                      .adopted_by = decision->adopted_by,
+                                     .origin = decision->origin,
+                                     .overrule_reason = decision->overrule_reason,
+                                     .withdrawn = decision->withdrawn,
                                      .at = decision->decided_at};
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
@@ -64,7 +67,7 @@ static void show_screening(struct evd_call *call, const struct evd_record *recor
                                         .title = study->title,
                                         .vote_count = (int64_t)outcome->inputs.count,
                                         .updating = !evd_screening_is_current(entry, state->profile)};
-    if (state->profile->published_seq > 0 && evd_view_sees_votes(call, outcome)) {
+    if (state->profile->published_seq > 0 && evd_screening_is_visible(call->membership, outcome)) {
         view->outcome = outcome;
         view->adjudication = decision_view(call, state->decisions[at][entry->votes.count]);
         view->votes.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_decision_view, entry->votes.count);
@@ -155,8 +158,9 @@ static struct evd_outcome history_refuse(struct evd_call *call) {
     const struct screening *state = call->state;
     if (state->profile == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     const struct evd_profile_summary *entry = evd_screening_find(state->study, call->ids.profile);
-    if (entry->votes.count == 0) return evd_ok();
-    if (evd_view_sees_votes(call, evd_screening_evaluate(entry, state->profile, evd_call_arena(call)))) return evd_ok();
+    if (entry->outcome == NULL) return evd_ok();
+    if (evd_screening_is_visible(call->membership, evd_screening_evaluate(entry, state->profile, evd_call_arena(call))))
+        return evd_ok();
     return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Reviewers cannot read votes while the study still needs one."));
 }
 

@@ -123,9 +123,13 @@ static void want_refused(struct evd_call *call, struct evd_session_reads *read, 
 
 static struct evd_outcome keep_refused(struct evd_call *call, struct evd_session_reads *read,
                                        struct evd_outcome outcome) {
-    if (outcome.code == EVD_ENOUGH_REVIEWERS || outcome.code == EVD_AT_CAPACITY)
-        outcome = evd_outcome_of(outcome.code); /* the default detail adds that the draft is kept */
     read->keeps_refused = read->refused.content != NULL;
+    if (read->keeps_refused || (read->draft != NULL && evd_draft_places(read->draft->content) > 0)) {
+        struct evd_text detail =
+            outcome.detail.bytes != NULL ? outcome.detail : evd_text_from(evd_outcome_entry_of(outcome.code)->detail);
+        outcome.detail =
+            evd_text_print(evd_call_arena(call), EVD_TEXT_FMT " Your draft is kept.", EVD_TEXT_ARG(detail));
+    }
     if (read->keeps_refused) outcome.members = evd_draft_keeping_member(call, &read->refused);
     return outcome;
 }

@@ -33,3 +33,11 @@ export async function republish(review: Review, questions: Schemas['QuestionInpu
 }
 
 export const summary = async (review: Review, study = 0): Promise<any> => (await read(review, `/studies/${review.studies[study]}`)).forms[0];
+
+/** Earlier votes keep counting. */
+export async function republishProfile(review: Review, profile: string, definition: Schemas['ProfileDefinitionInput']): Promise<void> {
+  const path = `/profiles/${profile}`, { version } = await read(review, path);
+  const { version: baseVersion } = await posted(review.admin, `${review.path}${path}/draft`, { baseVersion: version, definition });
+  await posted(review.admin, `${review.path}${path}/publications`, { baseVersion, policy: { completed: 'keepCounted' } });
+  assert.equal((await settled(review)).status, 'succeeded');
+}

@@ -33,8 +33,12 @@ export class Screening {
     return reviewer.post(`${this.path}/studies/${study}/decision`, { profileVersion: 1, decision, ...more });
   }
 
-  adjudicate(person: Caller, conflict: Schemas['ScreeningView'], decision: string): Promise<Reply> {
-    return person.post(`${this.path}/studies/${conflict.studyId}/adjudication`, { profileVersion: 1, decision, inputs: conflict.outcome!.inputs });
+  adjudicate(person: Caller, conflict: Schemas['ScreeningView'], decision: string, more: object = {}): Promise<Reply> {
+    return person.post(`${this.path}/studies/${conflict.studyId}/adjudication`, { profileVersion: 1, decision, inputs: conflict.outcome!.inputs, ...more });
+  }
+
+  withdraw(reviewer: Caller, study: string, baseDecision: string): Promise<Reply> {
+    return reviewer.post(`${this.path}/studies/${study}/decision/withdraw`, { baseDecision });
   }
 
   read(person: Caller, study: string): Promise<Schemas['ScreeningView']> {
