@@ -1,7 +1,7 @@
 #include "evidenced/domain/reference_features.h"
 
 #include "evidenced/base/bits.h"
-#include "evidenced/domain/study_match.h"
+#include "evidenced/domain/study_identity.h"
 #include "evidenced/domain/title.h"
 
 enum { GRAM_BYTES = 4, MIN_TITLE_BYTES = 8, MIN_ABSTRACT_BYTES = 200, MAX_INITIALS = 3 };
@@ -204,34 +204,72 @@ static struct evd_text journal_words(struct evd_text journal, struct evd_arena *
     return (struct evd_text){words, size};
 }
 
-static void read_pages(struct evd_reference_features *features, struct evd_text pages) {
-    /* A spreadsheet turns "3-9" into "03-Sep". */
-    if (contains_any(pages, WORDS("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")))
-        return;
+static int32_t first_number(struct evd_text text) {
+    int32_t number = 0;
+    for (size_t i = 0; i < text.size_bytes && number < INT32_MAX / 10; i++) {
+        if (text.bytes[i] >= '0' && text.bytes[i] <= '9')
+            number = number * 10 + (text.bytes[i] - '0');
+        else if (number > 0)
+            break;
+    }
+    return number;
+}
+
+/* A spreadsheet turns "3-9" into "03-Sep", "2019-03-09" or "3/9/2019". */
+static bool is_date(struct evd_text text) {
+    size_t slashes = 0;
+    for (size_t i = 0; i < text.size_bytes; i++)
+        slashes += text.bytes[i] == '/';
+    return contains_any(text,
+                        WORDS("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")) ||
+           slashes == 2 || (text.size_bytes >= strlen("2019-03-09") && text.bytes[4] == '-' && text.bytes[7] == '-');
+}
+
+static size_t find_dash(struct evd_text pages) {
+    return find_any(pages, WORDS("-", "\u2013", "\u2010"));
+}
+
+int32_t evd_first_page(struct evd_text pages) {
     pages = take_until(&pages, ";");
-    int64_t first = evd_first_page(pages),
-            last = evd_first_page(after(pages, find_any(pages, WORDS("-", "\u2013", "\u2010")))), unit = 1;
+    /* A DOI, "12 p." and Ovid's "Suppl-12" and "t-8" give no first page. */
+    if (is_date(pages) ||
+        contains_any(pages, WORDS("10.1", "10.2", "10.3", "10.4", "10.5", " pages", " p.", " pp", "online", "epub")))
+        return 0;
+    size_t dash = find_dash(pages);
+    if (dash == 1 && strchr("SsEeAaPp", pages.bytes[0]) != NULL) return first_number(pages); /* S-12 */
+    return first_number((struct evd_text){pages.bytes, dash});
+}
+
+static void read_pages(struct evd_reference_features *features, struct evd_text pages) {
+    pages = take_until(&pages, ";");
+    int64_t first = evd_first_page(pages), last = first_number(after(pages, find_dash(pages))), unit = 1;
+    if (first == 0) return;
     while (unit <= last)
         unit *= 10;
-    features->is_one_page = first > 0 && last == first;
+    features->is_one_page = last == first;
     if (last < first) last += first - first % unit; /* 1234-41 */
     features->first_page = (int32_t)first;
     features->last_page = (int32_t)(last > INT32_MAX ? first : last);
-    features->is_supplement |= first > 0 && contains_any(pages, WORDS("s", "a"));
+}
+
+bool evd_study_is_in_supplement(const struct evd_study *study) {
+    struct evd_text pages = study->pages;
+    pages = take_until(&pages, ";");
+    return contains_any(study->journal, WORDS("conference", "congress", "meeting", "suppl")) ||
+           contains_any(study->issue, WORDS("sup", "s1", "s2", "s3", "s4", "abstr")) ||
+           contains_any(study->volume, WORDS("sup", "conference")) ||
+           contains_any(study->title, WORDS("abstract]", "[abstract", "(abstract")) ||
+           contains_any(pages, WORDS("sup")) || (evd_first_page(pages) > 0 && contains_any(pages, WORDS("s", "a")));
 }
 
 struct evd_reference_features evd_reference_features_of(const struct evd_study *study, struct evd_arena *arena) {
-    struct evd_reference_features features = {
-        .journal = journal_words(study->journal, arena),
-        .doi = evd_key_hash(0, study->doi),
-        .pmid = evd_key_hash(0, study->pmid),
-        .year = (int32_t)study->year,
-        .volume = evd_first_page(study->volume),
-        .issue = evd_first_page(study->issue),
-        .is_supplement = contains_any(study->journal, WORDS("conference", "congress", "meeting", "suppl")) ||
-                         contains_any(study->issue, WORDS("sup", "s1", "s2", "s3", "s4", "abstr")) ||
-                         contains_any(study->volume, WORDS("sup", "conference")) ||
-                         contains_any(study->title, WORDS("abstract]", "[abstract", "(abstract"))};
+    struct evd_reference_features features = {.journal = journal_words(study->journal, arena),
+                                              .doi = evd_key_hash(0, evd_doi_repaired(study->doi, arena)),
+                                              .pmid = evd_key_hash(0, study->pmid),
+                                              .year = (int32_t)study->year,
+                                              .volume = first_number(study->volume),
+                                              .issue = first_number(study->issue),
+                                              .is_supplement = evd_study_is_in_supplement(study)};
     read_title(&features, study->title, arena);
     read_authors(&features, study->authors, arena);
     read_pages(&features, study->pages);

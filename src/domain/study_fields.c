@@ -1,7 +1,9 @@
 #include "evidenced/domain/study_fields.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/sha256.h"
 #include "evidenced/domain/study_identity.h"
+#include "evidenced/records/keys.h"
 
 #define FIELD(member, name)                                                                                            \
     { (name), offsetof(struct evd_study_row, member), offsetof(struct evd_study, member) }
@@ -94,6 +96,18 @@ evd_uuid evd_study_row_fingerprint(const struct evd_study_row *row, evd_uuid pro
         parts[2 + i] = given & fields & 1U << i ? evd_study_row_text(row, i) : EVD_TEXT("");
     struct evd_sha256 digest = evd_sha256_of_parts(parts, sizeof parts / sizeof *parts);
     return evd_uuid_derive("studyFingerprint", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);
+}
+
+evd_uuid evd_fingerprint_variant(evd_uuid fingerprint, int64_t digest) {
+    if (evd_uuid_is_nil(fingerprint) || digest == 0) return evd_uuid_nil();
+    return evd_made_id("fingerprintVariant", fingerprint, evd_uuid_nil(), (uint64_t)digest);
+}
+
+struct evd_source_record *evd_source_record_copy(const struct evd_source_record *source, struct evd_arena *arena) {
+    struct evd_source_record *copy = evd_arena_copy(arena, source, sizeof *source);
+    if (source->former_title.size_bytes > 0) copy->former_title = evd_text_copy(arena, source->former_title);
+    if (source->former_abstract.size_bytes > 0) copy->former_abstract = evd_text_copy(arena, source->former_abstract);
+    return copy;
 }
 
 void evd_study_set_fields(struct evd_study *study, const struct evd_study_row *row, unsigned fields) {

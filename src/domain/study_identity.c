@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 
 #include <assert.h>
+#include <utf8proc.h>
 
 static const struct evd_text none = {NULL, 0};
 
@@ -83,22 +84,62 @@ static int hex_digit(char c) {
     return -1;
 }
 
-/* Percent-decoded; a percent sign that begins no byte stands for itself. */
-static struct evd_text decoded(struct evd_text text, struct evd_arena *arena) {
-    char *bytes = evd_arena_alloc(arena, text.size_bytes + 1);
+/* What stands for a character in a DOI that passed through HTML, LaTeX or a word processor. */
+static const char *const doi_escapes[][2] = {
+    {"&lt;", "<"},    {"&gt;", ">"},    {"&amp;", "&"},   {"&quot;", "\""},  {"&apos;", "'"},   {"&lpar;", "("},
+    {"&rpar;", ")"},  {"&sol;", "/"},   {"&colon;", ":"}, {"&semi;", ";"},   {"&lowbar;", "_"}, {"&num;", "#"},
+    {"&plus;", "+"},  {"&lsqb;", "["},  {"&rsqb;", "]"},  {"&hyphen;", "-"}, {"&dash;", "-"},   {"&ndash;", "-"},
+    {"&mdash;", "-"}, {"&minus;", "-"}, {"&shy;", ""},    {"&nbsp;", " "},   {"\u2010", "-"},   {"\u2011", "-"},
+    {"\u2012", "-"},  {"\u2013", "-"},  {"\u2014", "-"},  {"\u2015", "-"},   {"\u2212", "-"},   {"\uFE63", "-"},
+    {"\uFF0D", "-"},  {"\u00AD", ""},   {"\u200B", ""},   {"\\_", "_"}};
+
+/* Takes `%3C`, `&#60;` or `&#x3C;` off the text and writes what it stands for. Returns the bytes written, or 0. */
+static size_t take_numeric_escape(struct evd_text *text, char *out) {
+    struct evd_text rest = *text;
+    if (take(&rest, EVD_TEXT("%"))) {
+        if (rest.size_bytes < 2 || hex_digit(rest.bytes[0]) < 0 || hex_digit(rest.bytes[1]) < 0) return 0;
+        *out = (char)(hex_digit(rest.bytes[0]) * 16 + hex_digit(rest.bytes[1]));
+        *text = without(rest, 2);
+        return 1;
+    }
+    if (!take(&rest, EVD_TEXT("&#"))) return 0;
+    int32_t base = take(&rest, EVD_TEXT("x")) ? 16 : 10, point = 0;
+    for (; rest.size_bytes > 0 && hex_digit(rest.bytes[0]) >= 0 && point <= UINT16_MAX; rest = without(rest, 1))
+        point = point * base + hex_digit(rest.bytes[0]);
+    if (point == 0 || point > UINT16_MAX || !take(&rest, EVD_TEXT(";"))) return 0;
+    *text = rest;
+    return (size_t)utf8proc_encode_char(point, (uint8_t *)out);
+}
+
+/* Decodes one layer of escapes. Each is longer than what it stands for, so `bytes` may be the text's own. */
+static struct evd_text decode_once(struct evd_text text, char *bytes) {
+    enum { ESCAPES = sizeof doi_escapes / sizeof *doi_escapes };
     size_t size_bytes = 0;
-    for (size_t at = 0; at < text.size_bytes; at++) {
-        char c = text.bytes[at];
-        if (c == '%' && text.size_bytes - at > 2) {
-            int high = hex_digit(text.bytes[at + 1]), low = hex_digit(text.bytes[at + 2]);
-            if (high >= 0 && low >= 0) {
-                c = (char)(high << 4 | low);
-                at += 2;
-            }
+    while (text.size_bytes > 0) {
+        size_t written = take_numeric_escape(&text, bytes + size_bytes), i = 0;
+        size_bytes += written;
+        if (written > 0) continue;
+        if (text.bytes[0] != '&' && text.bytes[0] != '\\' && (uint8_t)text.bytes[0] < 0x80) i = ESCAPES;
+        while (i < ESCAPES && !take(&text, evd_text_from(doi_escapes[i][0])))
+            i++;
+        if (i == ESCAPES) {
+            bytes[size_bytes++] = text.bytes[0];
+            text = without(text, 1);
+        } else if (doi_escapes[i][1][0] != '\0') {
+            bytes[size_bytes++] = doi_escapes[i][1][0];
         }
-        bytes[size_bytes++] = c;
     }
     return (struct evd_text){bytes, size_bytes};
+}
+
+/* Exports escape what is escaped already: `&amp;lt;`, `%2528`. */
+static struct evd_text decoded(struct evd_text text, struct evd_arena *arena) {
+    char *bytes = evd_arena_alloc(arena, text.size_bytes + 1);
+    for (size_t before = SIZE_MAX; text.size_bytes < before;) {
+        before = text.size_bytes;
+        text = decode_once(text, bytes);
+    }
+    return text;
 }
 
 static struct evd_text lower_case(struct evd_text text, struct evd_arena *arena) {
@@ -142,16 +183,79 @@ static struct evd_text without_punctuation(struct evd_text text) {
     return text;
 }
 
+/* Cuts `?via=x`, `&rfr=x`, `;jsessionid=x` and `#section`. */
+static struct evd_text without_parameters(struct evd_text doi) {
+    for (size_t at = 0; at + 1 < doi.size_bytes; at++) {
+        char c = doi.bytes[at];
+        bool is_query = (c == '?' || c == '&') && memchr(doi.bytes + at, '=', doi.size_bytes - at) != NULL;
+        bool is_fragment = c == '#' && (doi.bytes[at + 1] >= 'a' || doi.bytes[at + 1] == '.');
+        if (is_query || is_fragment || evd_text_starts_with(without(doi, at), EVD_TEXT(";jsessionid=")))
+            doi.size_bytes = at;
+    }
+    return doi;
+}
+
+/* Cuts the name of a publisher's page, unless no DOI would remain. */
+static struct evd_text without_page_name(struct evd_text doi) {
+    static const char *const names[] = {"/",           "/abstract", "/full",     "/fulltext", "/fulltext.html",
+                                        "/pdf",        "/epdf",     "/html",     "/meta",     "/summary",
+                                        "/references", "/suppinfo", ".abstract", ".full",     ".full-text",
+                                        ".long",       ".short",    ".pdf",      ".pdf+html"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        struct evd_text name = evd_text_from(names[i]), rest = {doi.bytes, doi.size_bytes - name.size_bytes};
+        if (doi.size_bytes > name.size_bytes && evd_text_equal(without(doi, rest.size_bytes), name) && is_doi(rest))
+            return rest;
+    }
+    /* Links to bioRxiv and medRxiv name a version. */
+    if (evd_text_starts_with(doi, EVD_TEXT("10.1101/")) && is_digit(doi.bytes[doi.size_bytes - 3]) &&
+        doi.bytes[doi.size_bytes - 2] == 'v' && is_digit(doi.bytes[doi.size_bytes - 1]))
+        doi.size_bytes -= 2;
+    return doi;
+}
+
+static struct evd_text without_tail(struct evd_text doi) {
+    doi = without_parameters(doi);
+    for (size_t before = SIZE_MAX; doi.size_bytes < before;) {
+        before = doi.size_bytes;
+        doi = without_page_name(without_punctuation(trim(doi)));
+    }
+    return doi;
+}
+
 static struct evd_text normal_doi(struct evd_text text, struct evd_arena *arena) {
     static const struct evd_text addresses[] = {EVD_TEXT_INIT("doi.org/"), EVD_TEXT_INIT("dx.doi.org/")};
     if (take(&text, EVD_TEXT("doi:")) || take(&text, EVD_TEXT("info:doi/"))) text = trim(text);
-    if (take_address(&text, addresses, sizeof addresses / sizeof *addresses)) {
-        text = trim(decoded(text, arena));
-        if (take(&text, EVD_TEXT("doi:"))) text = trim(text);
-    }
-    text = without_punctuation(text);
+    (void)take_address(&text, addresses, sizeof addresses / sizeof *addresses);
+    text = trim(decoded(text, arena));
+    if (take(&text, EVD_TEXT("doi:"))) text = trim(text);
+    text = without_tail(lower_case(text, arena));
     if (text.size_bytes == 0 || text.size_bytes > EVD_LIMIT_NAME_BYTES || !is_doi(text)) return none;
-    return lower_case(text, arena);
+    return evd_text_copy(arena, text);
+}
+
+struct evd_text evd_doi_repaired(struct evd_text stored, struct evd_arena *arena) {
+    struct evd_text normal = evd_study_identity_normalise(EVD_IDENTITY_DOI, stored, arena);
+    return normal.bytes == NULL ? stored : normal;
+}
+
+bool evd_is_registry_number(struct evd_text text) {
+    enum { MIN_DIGITS = 3, MAX_BYTES = 40, EUDRACT_BYTES = 14 };
+    static const char *const registries[] = {"NCT",      "ISRCTN", "ACTRN",  "ChiCTR", "CTRI/",   "DRKS",
+                                             "EUCTR",    "CTIS",   "IRCT",   "JPRN-",  "UMIN",    "jRCT",
+                                             "JapicCTI", "KCT",    "LBCTR",  "NTR",    "NL-OMON", "PACTR",
+                                             "PER-",     "RPCEC",  "SLCTR/", "TCTR",   "ITMCTR",  "CRD4"};
+    size_t digits = 0;
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        if (strchr(" ,;|\n", text.bytes[i]) != NULL || i == MAX_BYTES) return false;
+        digits += is_digit(text.bytes[i]);
+    }
+    if (digits < MIN_DIGITS) return take(&text, EVD_TEXT("RBR-"));
+    for (size_t i = 0; i < sizeof registries / sizeof *registries; i++)
+        if (take(&text, evd_text_from(registries[i]))) return true;
+    if (take(&text, EVD_TEXT("NL"))) return all_digits(text);
+    return take(&text, EVD_TEXT("RBR-")) ||
+           (text.size_bytes >= EUDRACT_BYTES && digits >= EUDRACT_BYTES - 2 && take(&text, EVD_TEXT("20")) &&
+            text.bytes[2] == '-' && text.bytes[9] == '-');
 }
 
 static struct evd_text normal_pmid(struct evd_text text, struct evd_arena *arena) {

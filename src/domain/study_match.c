@@ -1,15 +1,9 @@
 #include "evidenced/domain/study_match.h"
 
 #include "evidenced/domain/study.h"
-#include "evidenced/domain/title.h"
-
-enum { AUTHOR_KEY_BYTES = 30 };
 
 struct candidate {
-    evd_uuid id;
-    struct evd_text title_key, former_title_key, author_key;
-    int32_t first_page;
-    unsigned fields;
+    struct evd_identity_holder keys;
     bool is_stored;
 };
 
@@ -19,43 +13,75 @@ struct holder {
     const struct holder *next;
 };
 
+struct repeat {
+    struct candidate *study;
+    int64_t digest;
+    bool is_legacy, is_export, has_variants;
+};
+
 void evd_matcher_init(struct evd_matcher *matcher, struct evd_arena *arena, size_t record_count, bool merges) {
+    *matcher = (struct evd_matcher){.merges = merges};
     evd_uuid_map_init(&matcher->holders, arena, 2 * record_count);
+    evd_uuid_map_init(&matcher->secondary, arena, record_count);
+    evd_uuid_map_init(&matcher->repeats, arena, record_count);
     evd_uuid_map_init(&matcher->stored, arena, record_count);
     evd_uuid_map_init(&matcher->primaries, arena, record_count);
-    matcher->merges = merges;
 }
 
-static struct candidate *candidate_new(struct evd_matcher *matcher, evd_uuid id, struct evd_text title_key) {
-    struct candidate *study = EVD_NEW(matcher->holders.arena, struct candidate);
-    study->id = id;
-    study->title_key = evd_text_copy(matcher->holders.arena, title_key);
+static struct evd_text keep(const struct evd_matcher *matcher, struct evd_text text) {
+    return text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(matcher->holders.arena, text);
+}
+
+static struct candidate *stored_candidate(struct evd_matcher *matcher, const struct evd_identity_holder *holder) {
+    struct candidate *study = evd_uuid_map_get(&matcher->stored, holder->study);
+    if (study != NULL) return study;
+    study = EVD_NEW(matcher->holders.arena, struct candidate);
+    *study = (struct candidate){.keys = *holder, .is_stored = true};
+    study->keys.title_key = keep(matcher, holder->title_key);
+    study->keys.former_title_key = keep(matcher, holder->former_title_key);
+    study->keys.title_signs = keep(matcher, holder->title_signs);
+    study->keys.author_key = keep(matcher, holder->author_key);
+    evd_uuid_map_put(&matcher->stored, holder->study, study);
     return study;
 }
 
-static void add_holder(struct evd_matcher *matcher, evd_uuid key, struct candidate *study) {
-    struct holder *holder = EVD_NEW(matcher->holders.arena, struct holder);
-    *holder = (struct holder){study, evd_uuid_map_get(&matcher->holders, key)};
-    evd_uuid_map_put(&matcher->holders, key, holder);
+static void add_holder(struct evd_uuid_map *holders, evd_uuid key, struct candidate *study) {
+    struct holder *holder = EVD_NEW(holders->arena, struct holder);
+    *holder = (struct holder){study, evd_uuid_map_get(holders, key)};
+    evd_uuid_map_put(holders, key, holder);
+}
+
+static bool holds(const struct evd_uuid_map *holders, evd_uuid key, const struct candidate *study) {
+    for (const struct holder *holder = evd_uuid_map_get(holders, key); holder != NULL; holder = holder->next)
+        if (holder->study == study) return true;
+    return false;
 }
 
 void evd_matcher_load(struct evd_matcher *matcher, evd_uuid key, const struct evd_identity_holder *holders,
                       size_t count) {
     if (evd_uuid_map_get(&matcher->holders, key) != NULL) return;
-    for (size_t i = 0; i < count; i++) {
-        struct candidate *study = evd_uuid_map_get(&matcher->stored, holders[i].study);
-        if (study == NULL) {
-            study = candidate_new(matcher, holders[i].study, holders[i].title_key);
-            study->fields = (unsigned)holders[i].fields;
-            if (holders[i].former_title_key.size_bytes > 0)
-                study->former_title_key = evd_text_copy(matcher->holders.arena, holders[i].former_title_key);
-            study->author_key = evd_text_copy(matcher->holders.arena, holders[i].author_key);
-            study->first_page = (int32_t)holders[i].first_page;
-            study->is_stored = true;
-            evd_uuid_map_put(&matcher->stored, study->id, study);
-        }
-        add_holder(matcher, key, study);
-    }
+    for (size_t i = 0; i < count; i++)
+        add_holder(&matcher->holders, key, stored_candidate(matcher, &holders[i]));
+}
+
+void evd_matcher_load_secondary(struct evd_matcher *matcher, evd_uuid key, const struct evd_identity_holder *holder) {
+    struct candidate *study = stored_candidate(matcher, holder);
+    if (!holds(&matcher->secondary, key, study)) add_holder(&matcher->secondary, key, study);
+}
+
+static void add_repeat(struct evd_matcher *matcher, evd_uuid key, struct repeat repeat) {
+    if (evd_uuid_map_get(&matcher->repeats, key) == NULL)
+        evd_uuid_map_put(&matcher->repeats, key, evd_arena_copy(matcher->repeats.arena, &repeat, sizeof repeat));
+}
+
+void evd_matcher_load_repeat(struct evd_matcher *matcher, const struct evd_study_fingerprint *fingerprint,
+                             const struct evd_identity_holder *holder) {
+    add_repeat(matcher, fingerprint->base.id,
+               (struct repeat){.study = stored_candidate(matcher, holder),
+                               .digest = fingerprint->digest,
+                               .is_legacy = fingerprint->is_legacy,
+                               .is_export = fingerprint->is_export,
+                               .has_variants = fingerprint->has_variants});
 }
 
 static void add_alias(struct evd_matcher *matcher, evd_uuid alias, evd_uuid primary) {
@@ -70,7 +96,7 @@ void evd_matcher_load_merges(struct evd_matcher *matcher, const struct evd_study
 }
 
 static evd_uuid primary_of(const struct evd_matcher *matcher, const struct candidate *study) {
-    evd_uuid id = study->id;
+    evd_uuid id = study->keys.study;
     for (size_t depth = 0; depth < EVD_LIMIT_STUDY_ALIASES; depth++) {
         const evd_uuid *primary = evd_uuid_map_get(&matcher->primaries, id);
         if (primary == NULL) break;
@@ -90,51 +116,40 @@ static unsigned merged_identifiers(const struct evd_matcher *matcher, const stru
     return fields & among;
 }
 
-/* The record's identifiers that the study holds. */
+/* The record's identifiers that lead to the study. */
 static unsigned common_identifiers(const struct evd_matcher *matcher, const struct evd_match_record *record,
                                    const struct candidate *study) {
     unsigned fields = 0;
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)
-        for (const struct holder *holder = evd_uuid_map_get(&matcher->holders, record->identities[i]); holder != NULL;
-             holder = holder->next)
-            if (holder->study == study) fields |= 1U << i;
+        if (holds(&matcher->holders, record->identities[i], study) ||
+            holds(&matcher->secondary, record->identities[i], study))
+            fields |= 1U << i;
     return fields;
 }
 
-struct evd_text evd_author_key(struct evd_text authors, struct evd_arena *arena) {
-    if (authors.size_bytes == 0) return (struct evd_text){0};
-    return evd_title_key(evd_text_cut(authors, AUTHOR_KEY_BYTES), arena);
+/* A study that was corrected still matches its first title, and a record the title that it was once read with. */
+static enum evd_title_match compare_titles(const struct evd_identity_holder *record,
+                                           const struct evd_identity_holder *study, unsigned field) {
+    enum evd_title_match agreement = evd_identity_holders_compare(record, study, field);
+    if (agreement >= EVD_TITLE_SIMILAR) return agreement;
+    struct evd_identity_holder former = *study;
+    former.title_key = study->former_title_key;
+    former.title_signs = record->title_signs; /* the former ones are not stored */
+    if (evd_identity_holders_compare(record, &former, field) >= EVD_TITLE_SIMILAR) return EVD_TITLE_SIMILAR;
+    former = *record;
+    former.title_key = record->former_title_key;
+    return evd_identity_holders_compare(&former, study, field) == EVD_TITLE_EQUAL ? EVD_TITLE_SIMILAR : agreement;
 }
 
-int32_t evd_first_page(struct evd_text pages) {
-    int32_t page = 0;
-    for (size_t i = 0; i < pages.size_bytes && page < INT32_MAX / 10; i++) {
-        if (pages.bytes[i] >= '0' && pages.bytes[i] <= '9')
-            page = page * 10 + (pages.bytes[i] - '0');
-        else if (page > 0)
-            break;
-    }
-    return page;
-}
-
-/* Is the first name in `key`, initials aside, absent from `other`? Databases order and abbreviate names differently. */
-static bool lacks_author(struct evd_text other, struct evd_text key) {
-    for (size_t start = 0, end = 0; end <= key.size_bytes && other.size_bytes > 0; end++) {
-        if (end < key.size_bytes && key.bytes[end] != ' ' && key.bytes[end] != ':') continue;
-        if (end - start > 1) return memmem(other.bytes, other.size_bytes, key.bytes + start, end - start) == NULL;
-        start = end + 1;
-    }
-    return false;
-}
-
-/* Are they different works, although they share the identifier `field` and their titles agree? */
-static bool is_other_work(const struct evd_matcher *matcher, const struct evd_match_record *record,
-                          const struct candidate *study, unsigned field) {
-    if (field == EVD_FIELDS_DOI && matcher->merges && record->fields & study->fields & EVD_FIELDS_PMID)
-        return !(common_identifiers(matcher, record, study) & EVD_FIELDS_PMID);
-    return field & (EVD_FIELDS_DOI | EVD_FIELDS_CUSTOM_ID) && record->first_page != 0 && study->first_page != 0 &&
-           record->first_page != study->first_page && lacks_author(study->author_key, record->author_key) &&
-           lacks_author(record->author_key, study->author_key);
+/* Letters and replies may differ only in their PMIDs. */
+static enum evd_title_match compare(const struct evd_matcher *matcher, const struct evd_match_record *record,
+                                    const struct candidate *study, unsigned field) {
+    enum evd_title_match agreement = compare_titles(&record->holder, &study->keys, field);
+    bool have_pmids =
+        field == EVD_FIELDS_DOI && matcher->merges && record->holder.fields & study->keys.fields & EVD_FIELDS_PMID;
+    if (agreement >= EVD_TITLE_SIMILAR && have_pmids && !(common_identifiers(matcher, record, study) & EVD_FIELDS_PMID))
+        return EVD_TITLE_DIFFERENT;
+    return agreement;
 }
 
 /* What a record's identifiers lead to. Each mask is a set of identifiers. */
@@ -144,20 +159,15 @@ struct search {
     unsigned held, full, ambiguous, leading; /* has holders; at the limit; cannot choose; leads to a study */
 };
 
-static void search_identifier(struct search *search, const struct evd_matcher *matcher,
-                              const struct evd_match_record *record, size_t index) {
-    const struct holder *first = evd_uuid_map_get(&matcher->holders, record->identities[index]);
-    struct evd_text title_key = record->title_key;
-    unsigned field = 1U << index;
+/* Returns the number of holders. */
+static size_t search_holders(struct search *search, const struct evd_matcher *matcher,
+                             const struct evd_match_record *record, unsigned field, const struct holder *first,
+                             bool needs_title) {
     size_t count = 0;
     for (const struct holder *holder = first; holder != NULL; holder = holder->next) {
-        enum evd_title_match agreement = evd_title_compare(title_key, holder->study->title_key);
-        if (agreement < EVD_TITLE_SIMILAR &&
-            evd_title_compare(title_key, holder->study->former_title_key) >= EVD_TITLE_SIMILAR)
-            agreement = EVD_TITLE_SIMILAR;
+        enum evd_title_match agreement = compare(matcher, record, holder->study, field);
         count++;
-        if (agreement == EVD_TITLE_DIFFERENT) continue;
-        if (agreement != EVD_TITLE_MISSING && is_other_work(matcher, record, holder->study, field)) continue;
+        if (agreement == EVD_TITLE_DIFFERENT || (agreement == EVD_TITLE_MISSING && needs_title)) continue;
         if (agreement == EVD_TITLE_MISSING && first->next != NULL) {
             search->ambiguous |= field;
             continue;
@@ -165,33 +175,91 @@ static void search_identifier(struct search *search, const struct evd_matcher *m
         search->leading |= field;
         if (agreement < search->agreement) continue;
         if (agreement == search->agreement && search->best != NULL &&
-            evd_uuid_equal(primary_of(matcher, holder->study), search->best->id))
+            evd_uuid_equal(primary_of(matcher, holder->study), search->best->keys.study))
             continue;
         search->best = holder->study;
         search->agreement = agreement;
     }
-    if (count > 0) search->held |= field;
-    if (count >= EVD_LIMIT_IDENTITY_HOLDERS) search->full |= field;
+    return count;
 }
 
-static struct candidate *find_repeat(const struct evd_matcher *matcher, const struct evd_match_record *record) {
-    const struct holder *holder = evd_uuid_map_get(&matcher->holders, record->fingerprint);
-    if (holder != NULL) return holder->study;
-    holder = evd_uuid_map_get(&matcher->holders, record->legacy_fingerprint);
-    return holder == NULL || holder->study->fields & EVD_FIELDS_DETAILS ? NULL : holder->study;
+static void search_identifier(struct search *search, const struct evd_matcher *matcher,
+                              const struct evd_match_record *record, size_t index) {
+    const evd_uuid key = record->identities[index];
+    unsigned field = 1U << index;
+    size_t count = search_holders(search, matcher, record, field, evd_uuid_map_get(&matcher->holders, key), false);
+    if (count > 0) search->held |= field;
+    if (count >= EVD_LIMIT_IDENTITY_HOLDERS) search->full |= field;
+    if (!(search->leading & field))
+        (void)search_holders(search, matcher, record, field, evd_uuid_map_get(&matcher->secondary, key),
+                             count > 0 || field == EVD_FIELDS_CUSTOM_ID);
+}
+
+/* The study that an earlier release made of the record, unless it has since got a value that the release left out. */
+static struct candidate *find_former_repeat(const struct evd_matcher *matcher, const struct evd_match_record *record) {
+    unsigned omitted = record->holder.fields & EVD_FIELDS_CUSTOM_ID;
+    const struct repeat *old = evd_uuid_map_get(&matcher->repeats, record->former_fingerprints[EVD_FORMER_READING]);
+    if (old != NULL && old->digest == 0 && !(old->study->keys.fields & omitted)) return old->study;
+    old = evd_uuid_map_get(&matcher->repeats, record->former_fingerprints[EVD_FORMER_FIELDS]);
+    return old != NULL && old->is_legacy && !(old->study->keys.fields & (omitted | EVD_FIELDS_DETAILS)) ? old->study
+                                                                                                        : NULL;
+}
+
+static void search_repeat(struct search *search, const struct evd_matcher *matcher,
+                          const struct evd_match_record *record) {
+    const struct repeat *variant = evd_uuid_map_get(&matcher->repeats, record->variant),
+                        *first = evd_uuid_map_get(&matcher->repeats, record->fingerprint);
+    if (variant != NULL) {
+        search->best = variant->study;
+    } else if (first == NULL) {
+        search->best = find_former_repeat(matcher, record);
+    } else if (first->digest == record->digest || first->digest == 0 || record->digest == 0) {
+        search->best = first->study;
+    } else if (matcher->only_finds && first->has_variants) {
+        search->ambiguous = EVD_FIELDS_TITLE;
+    } else { /* An export has lost the values that were not read, but its own rows are different studies. */
+        search->best = matcher->only_finds || (record->is_export && !first->is_export) ? first->study : NULL;
+    }
+}
+
+static void remember_repeat(struct evd_matcher *matcher, struct candidate *study,
+                            const struct evd_match_record *record) {
+    if (evd_uuid_is_nil(record->fingerprint)) return;
+    const struct repeat repeat = {.study = study, .digest = record->digest, .is_export = record->is_export};
+    add_repeat(matcher, record->fingerprint, repeat);
+    const struct repeat *first = evd_uuid_map_get(&matcher->repeats, record->fingerprint);
+    if (first->study != study && !evd_uuid_is_nil(record->variant)) add_repeat(matcher, record->variant, repeat);
 }
 
 static void fill(struct evd_matcher *matcher, struct candidate *study, const struct evd_match_record *record,
                  unsigned withheld) {
-    unsigned fields = record->fields & ~study->fields & ~withheld;
+    const struct evd_identity_holder *given = &record->holder;
+    unsigned fields = (unsigned)(given->fields & ~study->keys.fields) & ~withheld;
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)
-        if (fields & 1U << i) add_holder(matcher, record->identities[i], study);
-    if (fields != 0 && !evd_uuid_is_nil(record->fingerprint)) add_holder(matcher, record->fingerprint, study);
-    if (fields & EVD_FIELDS_TITLE && study->title_key.size_bytes == 0)
-        study->title_key = evd_text_copy(matcher->holders.arena, record->title_key);
-    if (fields & EVD_FIELDS_AUTHORS) study->author_key = evd_text_copy(matcher->holders.arena, record->author_key);
-    if (fields & EVD_FIELDS_PAGES) study->first_page = record->first_page;
-    study->fields |= fields;
+        if (fields & 1U << i) add_holder(&matcher->holders, record->identities[i], study);
+    remember_repeat(matcher, study, record);
+    if (fields & EVD_FIELDS_TITLE) {
+        study->keys.title_key = keep(matcher, given->title_key);
+        study->keys.title_signs = keep(matcher, given->title_signs);
+    }
+    if (fields & EVD_FIELDS_AUTHORS) study->keys.author_key = keep(matcher, given->author_key);
+    if (fields & EVD_FIELDS_PAGES) study->keys.first_page = given->first_page;
+    if (fields != 0) study->keys.is_supplement |= given->is_supplement;
+    study->keys.fields |= fields;
+}
+
+/* Those of the record's identifiers in `among` that the study has another of. */
+static unsigned add_secondary(struct evd_matcher *matcher, struct candidate *study,
+                              const struct evd_match_record *record, unsigned among) {
+    unsigned fields = 0;
+    for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
+        const evd_uuid key = record->identities[i];
+        if (!(record->holder.fields & study->keys.fields & among & 1U << i) || holds(&matcher->holders, key, study))
+            continue;
+        if (!holds(&matcher->secondary, key, study)) add_holder(&matcher->secondary, key, study);
+        fields |= 1U << i;
+    }
+    return fields;
 }
 
 static struct evd_match refused(enum evd_error_code code) {
@@ -200,52 +268,42 @@ static struct evd_match refused(enum evd_error_code code) {
 
 static struct evd_match match_best(struct evd_matcher *matcher, const struct evd_match_record *record,
                                    const struct search *search) {
-    unsigned common = common_identifiers(matcher, record, search->best), elsewhere = search->leading & ~common;
-    unsigned merged = merged_identifiers(matcher, record, search->best, elsewhere);
+    struct candidate *best = search->best;
+    unsigned common = common_identifiers(matcher, record, best), elsewhere = search->leading & ~common;
+    unsigned merged = merged_identifiers(matcher, record, best, elsewhere);
     /* With agreeing titles the two studies are duplicates of each other, which is no fault of the file. */
     if (elsewhere != merged && (!matcher->merges || search->agreement == EVD_TITLE_MISSING))
         return refused(EVD_ERROR_MATCHES_TWO_STUDIES);
     /* Custom ids often restart in each file, so a different DOI or PMID outweighs them. */
-    if ((common | merged) == EVD_FIELDS_CUSTOM_ID && record->fields & search->best->fields & EVD_FIELDS_DOI_AND_PMID)
+    if ((common | merged) == EVD_FIELDS_CUSTOM_ID &&
+        record->holder.fields & best->keys.fields & EVD_FIELDS_DOI_AND_PMID)
         return refused(EVD_ERROR_CUSTOM_ID_OF_ANOTHER);
     struct evd_match match = {.result = EVD_ROW_MATCHED,
                               .code = EVD_ERROR_MATCHES_TWO_STUDIES,
-                              .study = search->best->id,
+                              .study = best->keys.study,
                               .withheld = elsewhere | search->full | search->ambiguous,
-                              .is_stored = search->best->is_stored,
+                              .is_stored = best->is_stored,
                               .has_warning = elsewhere != merged};
-    if (matcher->merges) fill(matcher, search->best, record, match.withheld);
+    match.secondary = add_secondary(matcher, best, record, ~match.withheld);
+    if (matcher->merges) fill(matcher, best, record, match.withheld);
     return match;
 }
 
 struct evd_match evd_matcher_match(struct evd_matcher *matcher, const struct evd_match_record *record) {
-    if (!(record->fields & (EVD_FIELDS_IDENTIFIERS | EVD_FIELDS_TITLE)))
+    if (!(record->holder.fields & (EVD_FIELDS_IDENTIFIERS | EVD_FIELDS_TITLE)))
         return refused(EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER);
-    struct search search = {.best = matcher->merges ? find_repeat(matcher, record) : NULL};
+    struct search search = {.best = NULL};
+    if (matcher->merges) search_repeat(&search, matcher, record);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)
         search_identifier(&search, matcher, record, i);
     if (search.best != NULL) return match_best(matcher, record, &search);
     if (search.ambiguous != 0) return refused(EVD_ERROR_AMBIGUOUS_MATCH);
     if (search.full != 0) return refused(EVD_ERROR_TOO_MANY_HOLDERS);
-    fill(matcher, candidate_new(matcher, record->id, record->title_key), record, 0);
+    struct candidate *study = EVD_NEW(matcher->holders.arena, struct candidate);
+    study->keys.study = record->holder.study;
+    fill(matcher, study, record, 0);
     return (struct evd_match){.result = EVD_ROW_ADDED,
                               .code = EVD_ERROR_SHARED_IDENTIFIER,
-                              .study = record->id,
+                              .study = record->holder.study,
                               .has_warning = search.held != 0};
-}
-
-struct evd_identity_holder evd_identity_holder_of(const struct evd_study *study, struct evd_arena *arena) {
-    struct evd_study_row row = evd_study_row_of(study);
-    return (struct evd_identity_holder){.study = study->base.id,
-                                        .title_key = evd_title_key(study->title, arena),
-                                        .former_title_key = study->former_title_key,
-                                        .author_key = evd_author_key(study->authors, arena),
-                                        .first_page = evd_first_page(study->pages),
-                                        .fields = evd_study_row_fields(&row)};
-}
-
-bool evd_identity_is_held_by(const struct evd_study_identity *identity, evd_uuid study) {
-    for (size_t i = 0; i < identity->holders.count; i++)
-        if (evd_uuid_equal(identity->holders.items[i].study, study)) return true;
-    return evd_uuid_equal(identity->study, study);
 }

@@ -9,6 +9,7 @@ enum {
     TYPO_PREFIX_BYTES = 2, /* a substitution here changes the meaning: micro, macro */
     MAIN_TITLE_BYTES = 15, /* a shorter title does not identify a work without its subtitle */
     TRUNCATED_BYTES = 100, /* a title this long may have been cut off by a database */
+    SIGNS_BYTES = 16,
     DECOMPOSED_POINTS = 32,
     GREEK_ALPHA = 0x3B1
 };
@@ -85,6 +86,55 @@ struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena) {
     return evd_text_copy(arena, (struct evd_text){key.bytes, key.size_bytes});
 }
 
+/* The sign that the text starts with, as one character; 0 for none. */
+static char leading_sign(struct evd_text text) {
+    static const char *const signs[][2] = {
+        {"<=", "l"},   {"<or=", "l"}, {"< or =", "l"}, {"</=", "l"},    {"≤", "l"},   {"⩽", "l"},
+        {"&le;", "l"}, {">=", "g"},   {">or=", "g"},   {"> or =", "g"}, {">/=", "g"}, {"≥", "g"},
+        {"⩾", "g"},    {"&ge;", "g"}, {"&lt;", "<"},   {"&gt;", ">"},   {"<", "<"},   {">", ">"},
+        {"＜", "<"},   {"＞", ">"},   {"±", "~"},      {"%", "%"}};
+    if (is_letter(text.bytes[0]) || text.bytes[0] == ' ') return 0;
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+        if (evd_text_starts_with(text, evd_text_from(signs[i][0]))) return signs[i][1][0];
+    return 0;
+}
+
+struct evd_text evd_title_signs(struct evd_text title, struct evd_arena *arena) {
+    char signs[SIGNS_BYTES];
+    size_t count = 0;
+    for (size_t at = 0, markup; at < title.size_bytes && count<SIGNS_BYTES; at += markup> 0 ? markup : 1) {
+        struct evd_text rest = skip(title, at);
+        markup = markup_bytes(rest);
+        if (markup > 0 && rest.bytes[0] == '<') continue;
+        /* A hyphen has a space on neither side, a dash on both. */
+        size_t minus = evd_text_starts_with(rest, EVD_TEXT("−")) ? strlen("−") : rest.bytes[0] == '-';
+        if (minus > 0 &&
+            (at == 0 || title.bytes[at - 1] == ' ') != (minus == rest.size_bytes || rest.bytes[minus] == ' '))
+            signs[count++] = '-';
+        else if (leading_sign(rest) != 0)
+            signs[count++] = leading_sign(rest);
+    }
+    return count == 0 ? (struct evd_text){0} : evd_text_copy(arena, (struct evd_text){signs, count});
+}
+
+/* Takes signs off the text up to the next comparison: -1 for less, 1 for more, 0 at the end. */
+static int take_direction(struct evd_text *signs) {
+    while (signs->size_bytes > 0) {
+        char sign = signs->bytes[0];
+        *signs = skip(*signs, 1);
+        if (sign == '<' || sign == 'l') return -1;
+        if (sign == '>' || sign == 'g') return 1;
+    }
+    return 0;
+}
+
+bool evd_title_signs_conflict(struct evd_text a, struct evd_text b) {
+    for (;;) {
+        int product = take_direction(&a) * take_direction(&b);
+        if (product <= 0) return product < 0;
+    }
+}
+
 static bool is_separator(char c) {
     return c == ' ' || c == ':';
 }
@@ -106,14 +156,17 @@ static bool is_long_word(struct evd_text word) {
     return word.size_bytes >= TYPO_WORD_BYTES;
 }
 
-/* tumour and tumor, oedema and edema, but not typical and atypical. */
-static bool is_spelling_variant(struct evd_text a, struct evd_text b) {
+/* tumour and tumor, oedema and edema, but not typical and atypical. A strict comparison accepts no misprint. */
+static bool is_spelling_variant(struct evd_text a, struct evd_text b, bool is_strict) {
     struct evd_text longer = a.size_bytes > b.size_bytes ? a : b, shorter = a.size_bytes > b.size_bytes ? b : a;
     size_t at = 0;
     if (!is_long_word(a) || !is_long_word(b)) return false;
     while (at < shorter.size_bytes && a.bytes[at] == b.bytes[at])
         at++;
     if (at == longer.size_bytes) return true;
+    if (is_strict && (a.size_bytes == b.size_bytes ? !strchr("sz", a.bytes[at]) || !strchr("sz", b.bytes[at])
+                                                   : !strchr("aelosu", longer.bytes[at])))
+        return false;
     if (a.size_bytes == b.size_bytes)
         return at >= TYPO_PREFIX_BYTES && evd_text_equal(skip(a, at + 1), skip(b, at + 1));
     return (at > 0 || shorter.bytes[0] == 'e') && evd_text_equal(skip(longer, at + 1), skip(shorter, at));
@@ -149,29 +202,29 @@ static bool take_equal(struct evd_text *a, struct evd_text *b) {
     return true;
 }
 
-static bool take_word(struct evd_text *a, struct evd_text *b) {
+static bool take_word(struct evd_text *a, struct evd_text *b, bool is_strict) {
     *a = skip_separator(*a);
     *b = skip_separator(*b);
     if (take_equal(a, b) || take_article(a) || take_article(b)) return true;
     struct evd_text left = first_word(*a), right = first_word(*b);
     *a = skip(*a, left.size_bytes);
     *b = skip(*b, right.size_bytes);
-    return is_spelling_variant(left, right);
+    return is_spelling_variant(left, right, is_strict);
 }
 
 /* Is `part` the same as `whole`, or as `whole` without a subtitle? */
-static bool starts_with_title(struct evd_text whole, struct evd_text part) {
+static bool starts_with_title(struct evd_text whole, struct evd_text part, bool is_strict) {
     bool is_main_title = part.size_bytes >= MAIN_TITLE_BYTES;
     if (part.size_bytes >= TRUNCATED_BYTES && evd_text_starts_with(whole, part)) return true;
     while (part.size_bytes > 0)
-        if (!take_word(&whole, &part)) return false;
+        if (!take_word(&whole, &part, is_strict)) return false;
     return whole.size_bytes == 0 || (is_main_title && whole.bytes[0] == ':');
 }
 
-static bool contains_title(struct evd_text whole, struct evd_text part) {
-    if (starts_with_title(whole, part)) return true;
+static bool contains_title(struct evd_text whole, struct evd_text part, bool is_strict) {
+    if (starts_with_title(whole, part, is_strict)) return true;
     const char *colon = part.size_bytes < MAIN_TITLE_BYTES ? NULL : memchr(whole.bytes, ':', whole.size_bytes);
-    return colon != NULL && starts_with_title(skip(whole, (size_t)(colon - whole.bytes)), part);
+    return colon != NULL && starts_with_title(skip(whole, (size_t)(colon - whole.bytes)), part, is_strict);
 }
 
 /* Words that make an otherwise equal title that of another publication, as a bit set. */
@@ -195,6 +248,10 @@ static unsigned related_work_words(struct evd_text key) {
 enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b) {
     if (a.size_bytes == 0 || b.size_bytes == 0) return EVD_TITLE_MISSING;
     if (evd_text_equal(a, b)) return EVD_TITLE_EQUAL;
-    if (!contains_title(a, b) && !contains_title(b, a)) return EVD_TITLE_DIFFERENT;
+    if (!contains_title(a, b, false) && !contains_title(b, a, false)) return EVD_TITLE_DIFFERENT;
     return related_work_words(a) == related_work_words(b) ? EVD_TITLE_SIMILAR : EVD_TITLE_DIFFERENT;
+}
+
+bool evd_title_has_other_letter(struct evd_text a, struct evd_text b) {
+    return !contains_title(a, b, true) && !contains_title(b, a, true);
 }

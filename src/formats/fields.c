@@ -56,7 +56,8 @@ static struct evd_text clean_doi(struct evd_text text, bool is_guess) {
                      (start < word.size_bytes && (contains(before, "doi.org") || contains(before, "doi-org")));
     if (is_guess && (!is_marked || doi.size_bytes == 0 || contains(text, "[pii]"))) return nothing;
     if (doi.size_bytes == 0) return text;
-    if (is_url(text)) doi = until(doi, "?&");
+    if (is_url(text))
+        doi = head(doi, contains(doi, "&lt;") || contains(doi, "&#") ? find(doi, "?") : find_any(doi, "?&"));
     doi = head(doi, find(doi, "[doi]"));
     doi = head(doi, find(doi, ";10."));
     if (find_any(before, "([{<\"'") < before.size_bytes)
@@ -120,6 +121,7 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
         return equals(value, "-") ? nothing : evd_given_whole(value);
     if (!is_guess) return value;
     /* Only accession numbers that name their database are unique across files. */
+    if (field == EVD_REFERENCE_CUSTOM_ID && evd_is_registry_number(value)) return value;
     if (field == EVD_REFERENCE_CUSTOM_ID)
         return begins(value, "WOS:") || begins(value, "2-s2.0-") || begins(value, "CN-") ? value : nothing;
     if (field == EVD_REFERENCE_OPEN_ALEX_ID) return is_url(value) ? value : nothing;

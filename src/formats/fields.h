@@ -27,6 +27,7 @@ enum evd_reference_field {
     /* Values that contribute to one of the fields above. */
     EVD_REFERENCE_END_PAGE = EVD_REFERENCE_FIELDS,
     EVD_REFERENCE_GIVEN_NAME, /* of the latest author */
+    EVD_REFERENCE_SUBTITLE,
     EVD_REFERENCE_DATABASE,
     EVD_REFERENCE_PUBMED_NUMBER, /* these four are the PMID if the record comes from that database */
     EVD_REFERENCE_SCOPUS_NUMBER,

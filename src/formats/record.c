@@ -1,5 +1,8 @@
 #include "formats/record.h"
 
+#include "evidenced/domain/reference_features.h"
+#include "evidenced/domain/study_identity.h"
+
 #include <assert.h>
 
 enum { LONGEST_PMID = 8, RESERVED_COLUMNS = 100, EXPORTED_LABELS_BYTES = 128 * 1024 };
@@ -53,6 +56,8 @@ static void clear_slots(struct evd_slot *slots, size_t count, struct evd_arena *
 void evd_builder_begin(struct evd_record_builder *builder) {
     evd_arena_reset(builder->rows);
     clear_slots(builder->slots, EVD_REFERENCE_SLOTS, builder->arena);
+    builder->digest = 0;
+    builder->has_study_id = false;
     clear_slots(&builder->notes, 1, builder->arena);
     clear_slots(&builder->exported_labels, 1, builder->arena);
     clear_slots(builder->labels, builder->options->label_count, builder->arena);
@@ -151,9 +156,19 @@ static void add_note(struct evd_record_builder *builder, struct evd_column *colu
         append(&builder->notes, column, "\n", note, EVD_REFERENCE_NOTES_BYTES);
 }
 
+/* A sum, so that the order of the columns does not count. */
+static void add_to_digest(struct evd_record_builder *builder, struct evd_text name, struct evd_text value) {
+    if (value.size_bytes == 0) return;
+    evd_uuid study;
+    builder->has_study_id |= is_listed(name, "ID|studyId") && evd_uuid_parse(value, &study);
+    uint64_t hash = evd_key_hash(evd_key_hash(0, name) + 1, value);
+    builder->digest += (hash ^ hash >> 32U) * 0x9E3779B97F4A7C15U;
+}
+
 void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value) {
     value = strip(value);
     if (value.size_bytes == 0) return;
+    add_to_digest(builder, column->name, value);
     if (builder->is_exact && column->label == 0 && !column->is_mapped && equals(column->name, "labels"))
         add_exported_labels(builder, column, value);
     if (column->label != 0) append(&builder->labels[column->label - 1], column, "; ", value, EVD_LIMIT_NAME_BYTES);
@@ -189,6 +204,8 @@ void evd_builder_add_named(struct evd_record_builder *builder, struct evd_text n
     bool is_read = column.label != 0 || memcmp(column.ranks, unranked, sizeof unranked) != 0;
     if (builder->column_count + (is_read ? 0 : RESERVED_COLUMNS) < EVD_LIMIT_IMPORT_COLUMNS)
         evd_builder_add(builder, evd_builder_new_column(builder, name), value);
+    else
+        add_to_digest(builder, name, strip(value));
 }
 
 /* The same tags hold other numbers, such as a PMCID, in other databases' records. */
@@ -228,6 +245,25 @@ static void derive_fields(struct evd_record_builder *builder) {
         slots[EVD_REFERENCE_JOURNAL].column == slots[EVD_REFERENCE_TITLE].column)
         clear_slots(&slots[EVD_REFERENCE_JOURNAL], 1, builder->arena);
     if (!evd_builder_has(builder, EVD_REFERENCE_PMID)) derive_pmid(builder);
+    /* A registry number identifies the registration, but not each of the trial's papers. */
+    if (slots[EVD_REFERENCE_CUSTOM_ID].rank >= EVD_RANK_GUESS &&
+        evd_is_registry_number(value_of(builder, EVD_REFERENCE_CUSTOM_ID)) &&
+        (evd_builder_has(builder, EVD_REFERENCE_DOI) || evd_builder_has(builder, EVD_REFERENCE_PMID) ||
+         evd_builder_has(builder, EVD_REFERENCE_VOLUME)))
+        clear_slots(&slots[EVD_REFERENCE_CUSTOM_ID], 1, builder->arena);
+}
+
+static void add_subtitle(struct evd_record_builder *builder, struct evd_source_record *source) {
+    struct evd_slot *slots = builder->slots;
+    struct evd_text title = value_of(builder, EVD_REFERENCE_TITLE),
+                    subtitle = value_of(builder, EVD_REFERENCE_SUBTITLE);
+    if (title.size_bytes == 0 || subtitle.size_bytes == 0) return;
+    slots[EVD_REFERENCE_SUBTITLE].column->read_as = "title";
+    if (memmem(title.bytes, title.size_bytes, subtitle.bytes, subtitle.size_bytes) != NULL) return;
+    if (source->former_title.size_bytes == 0) source->former_title = evd_text_copy(builder->rows, title);
+    append(&slots[EVD_REFERENCE_TITLE], slots[EVD_REFERENCE_SUBTITLE].column,
+           is_among(char_at(title, title.size_bytes - 1), ":.?!") ? " " : ": ", subtitle,
+           max_bytes(EVD_REFERENCE_TITLE));
 }
 
 static struct evd_table_refusal describe_problem(const struct evd_record_builder *builder, const struct evd_slot *slot,
@@ -302,7 +338,10 @@ static void restore_labels(struct evd_record_builder *builder, struct evd_refere
 
 struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, int64_t first, int64_t last) {
     struct evd_reference_row row = {.result = EVD_REFERENCE_READ, .number = first, .last_number = last};
+    row.source =
+        (struct evd_source_record){.digest = (int64_t)(builder->digest >> 1U | 1U), .is_export = builder->has_study_id};
     derive_fields(builder);
+    add_subtitle(builder, &row.source);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
         const struct evd_field *declared = &evd_type_study_row.fields[field];
         struct evd_column *column = builder->slots[field].column;

@@ -33,6 +33,8 @@ struct evd_record_builder {
     size_t column_count;
     struct evd_slot slots[EVD_REFERENCE_SLOTS], labels[EVD_LIMIT_STUDY_LABELS], notes;
     struct evd_slot exported_labels; /* `name=value; name=value`, from our own export */
+    uint64_t digest;                 /* of the record's values so far */
+    bool has_study_id;               /* as the records of our exports do */
     bool in_lines;                   /* positions are lines, not rows */
     bool is_exact;                   /* values come from our own export and are not cleaned */
 };

@@ -30,7 +30,11 @@ const struct evd_vocabulary evd_vocabulary_table = {{
         "hostvenuedisplayname pubtitle parenttitle containertitle secondarytitle publication venue jn jf so "
         "t2 jo zeitschrift revue revista source abbreviatedsourcetitle journalabbreviation periodicalabbrev "
         "booktitle",
-    [EVD_REFERENCE_CUSTOM_ID] = "customid ? utuniquewosid ut eid accessionnumber cochranelibrarynumber centralid",
+    [EVD_REFERENCE_SUBTITLE] = "subtitle",
+    [EVD_REFERENCE_CUSTOM_ID] =
+        "customid ? utuniquewosid ut eid accessionnumber cochranelibrarynumber centralid trialid mainid nctnumber "
+        "nctid nct isrctn eudractnumber trialnumber actrn drksid registrationnumber registrynumber registryid "
+        "trialregistrationnumber studyid id",
     [EVD_REFERENCE_DOI] = "doi itemdoi articledoi digitalobjectidentifier idsdoi prismdoi dois di do doilink doiurl "
                           "originalpaperdoi ? url link",
     [EVD_REFERENCE_PMID] = "pmid pubmedid medlinepmid idspmid pubmedidentifier originalpaperpubmedid entrezuid pm ? "
@@ -168,6 +172,7 @@ const struct evd_vocabulary evd_vocabulary_ovid = {{
 
 const struct evd_vocabulary evd_vocabulary_bibtex = {{
     [EVD_REFERENCE_TITLE] = "title booktitle",
+    [EVD_REFERENCE_SUBTITLE] = "subtitle",
     [EVD_REFERENCE_ABSTRACT] = "abstract abstractnote",
     [EVD_REFERENCE_AUTHORS] = "author authors",
     [EVD_REFERENCE_YEAR] = "year ? date earlyaccessdate",

@@ -2,7 +2,6 @@
 
 #include "evidenced/base/canary.h"
 #include "evidenced/domain/study.h"
-#include "evidenced/domain/title.h"
 #include "evidenced/workflow/search_queue.h"
 
 #include <assert.h>
@@ -118,11 +117,12 @@ static struct evd_identity_entry *entry_of(const struct evd_identities *identiti
 evd_uuid evd_identities_conflict(const struct evd_identities *identities, const struct evd_study *study, size_t field) {
     const struct evd_identity_entry *entry = entry_of(identities, study, field);
     if (entry == NULL || find_holder(entry, study->base.id) < entry->record.holders.count) return evd_uuid_nil();
-    struct evd_text key = evd_title_key(study->title, evd_call_arena(identities->call));
+    struct evd_identity_holder keys = evd_identity_holder_of(study, evd_call_arena(identities->call));
     for (size_t i = 0; i < entry->record.holders.count; i++) {
         const struct evd_identity_holder *holder = &entry->record.holders.items[i];
-        if (i + 1 == EVD_LIMIT_IDENTITY_HOLDERS || (!evd_study_covers(study, holder->study) &&
-                                                    evd_title_compare(key, holder->title_key) != EVD_TITLE_DIFFERENT))
+        if (i + 1 == EVD_LIMIT_IDENTITY_HOLDERS ||
+            (!evd_study_covers(study, holder->study) &&
+             evd_identity_holders_compare(&keys, holder, 1U << field) != EVD_TITLE_DIFFERENT))
             return holder->study;
     }
     return evd_uuid_nil();

@@ -1,68 +1,95 @@
 #include "evidenced/workflow/study_rows.h"
 
 #include "evidenced/domain/study.h"
-#include "evidenced/domain/title.h"
+#include "evidenced/domain/study_identity.h"
 
 void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, size_t count) {
     *rows = (struct evd_study_rows){.call = call, .count = count};
     rows->items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_incoming_row, count);
     evd_identities_init(&rows->identities, call, count);
+    evd_secondary_identities_init(&rows->secondary, call, count);
 }
 
-void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct evd_citation *citation) {
+static void want_former_fingerprints(struct evd_call *call, struct evd_incoming_row *row,
+                                     const struct evd_source_record *source) {
+    evd_uuid *ids = row->keys.former_fingerprints;
+    struct evd_study_row former = *row->citation.record;
+    if (evd_is_registry_number(former.custom_id)) former.custom_id = (struct evd_text){0};
+    if (source->former_title.size_bytes > 0) former.title = source->former_title;
+    if (source->former_abstract.size_bytes > 0) former.abstract = source->former_abstract;
+    if (evd_study_row_equal_fields(&former, row->citation.record) != EVD_FIELDS_ALL)
+        ids[EVD_FORMER_READING] = evd_study_row_fingerprint(&former, call->ids.project, EVD_FIELDS_ALL);
+    if (row->keys.holder.fields & EVD_FIELDS_DETAILS)
+        ids[EVD_FORMER_FIELDS] =
+            evd_study_row_fingerprint(&former, call->ids.project, EVD_FIELDS_ALL & ~EVD_FIELDS_DETAILS);
+    for (size_t i = 0; i < EVD_FORMER_FINGERPRINTS; i++)
+        EVD_WANT(call, STUDY_FINGERPRINT, ids[i], &row->former[i].record);
+}
+
+void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct evd_citation *citation,
+                         const struct evd_source_record *source) {
+    static const struct evd_source_record unknown;
     struct evd_call *call = rows->call;
     struct evd_incoming_row *row = &rows->items[at];
     struct evd_study_row *record = EVD_CHANGE(call, study_row, citation->record);
+    struct evd_study study = {.base.id = citation->base.id};
+    if (source == NULL) source = &unknown;
     row->citation = *citation;
     row->citation.record = record;
     row->citation.added_at = call->now_ms;
     row->malformed = evd_study_row_normalise(record, evd_call_arena(call));
+    evd_study_set_fields(&study, record, EVD_FIELDS_ALL);
+    if (source->former_title.size_bytes > 0)
+        study.former_title_key = evd_title_key(source->former_title, evd_call_arena(call));
     row->keys =
-        (struct evd_match_record){.id = citation->base.id,
-                                  .title_key = evd_title_key(record->title, evd_call_arena(call)),
-                                  .author_key = evd_author_key(record->authors, evd_call_arena(call)),
-                                  .first_page = evd_first_page(record->pages),
-                                  .fields = evd_study_row_fields(record),
-                                  .fingerprint = evd_study_row_fingerprint(record, call->ids.project, EVD_FIELDS_ALL)};
-    for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)
-        row->keys.identities[i] = evd_study_row_identity(record, call->ids.project, i);
+        (struct evd_match_record){.holder = evd_identity_holder_of(&study, evd_call_arena(call)),
+                                  .fingerprint = evd_study_row_fingerprint(record, call->ids.project, EVD_FIELDS_ALL),
+                                  .digest = source->digest,
+                                  .is_export = source->is_export};
+    row->keys.variant = evd_fingerprint_variant(row->keys.fingerprint, source->digest);
     evd_identities_want(&rows->identities, record);
+    for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
+        row->keys.identities[i] = evd_study_row_identity(record, call->ids.project, i);
+        evd_secondary_identities_want(&rows->secondary, row->keys.identities[i]);
+    }
     EVD_WANT(call, STUDY_FINGERPRINT, row->keys.fingerprint, &row->fingerprint.record);
-    if (row->keys.fields & EVD_FIELDS_DETAILS)
-        EVD_WANT(call, STUDY_FINGERPRINT,
-                 evd_study_row_fingerprint(record, call->ids.project, EVD_FIELDS_ALL & ~EVD_FIELDS_DETAILS),
-                 &row->legacy_fingerprint.record);
+    EVD_WANT(call, STUDY_FINGERPRINT, row->keys.variant, &row->variant.record);
+    want_former_fingerprints(call, row, source);
+}
+
+static void want_repeated_study(struct evd_call *call, struct evd_row_fingerprint *found) {
+    if (found->record != NULL) EVD_WANT(call, STUDY, found->record->study, &found->study);
 }
 
 void evd_study_rows_fetch(struct evd_study_rows *rows) {
     evd_identities_fetch(&rows->identities);
     for (size_t i = 0; i < rows->count; i++) {
-        struct evd_incoming_row *row = &rows->items[i];
-        const struct evd_study_fingerprint *legacy = row->legacy_fingerprint.record;
-        if (row->fingerprint.record != NULL)
-            EVD_WANT(rows->call, STUDY, row->fingerprint.record->study, &row->fingerprint.study);
-        if (legacy == NULL || !legacy->is_legacy) continue;
-        row->keys.legacy_fingerprint = legacy->base.id;
-        EVD_WANT(rows->call, STUDY, legacy->study, &row->legacy_fingerprint.study);
+        want_repeated_study(rows->call, &rows->items[i].fingerprint);
+        want_repeated_study(rows->call, &rows->items[i].variant);
+        for (size_t at = 0; at < EVD_FORMER_FINGERPRINTS; at++)
+            want_repeated_study(rows->call, &rows->items[i].former[at]);
     }
-    evd_reader_fetch(rows->call);
+    evd_secondary_identities_read_holders(&rows->secondary);
 }
 
 static void load_fingerprint(struct evd_call *call, struct evd_matcher *matcher, struct evd_row_fingerprint found) {
     if (!evd_study_exists(found.study)) return;
     struct evd_identity_holder holder = evd_identity_holder_of(found.study, evd_call_arena(call));
-    evd_matcher_load(matcher, found.record->base.id, &holder, 1);
+    evd_matcher_load_repeat(matcher, found.record, &holder);
 }
 
 size_t evd_study_rows_match(struct evd_study_rows *rows, struct evd_matcher *matcher) {
     static const struct evd_match malformed = {.result = EVD_ROW_REFUSED, .code = EVD_ERROR_MALFORMED_IDENTIFIER};
     size_t refused = 0;
     evd_identities_load(&rows->identities, matcher);
+    evd_secondary_identities_load(&rows->secondary, matcher);
     for (size_t i = 0; i < rows->count; i++) {
         struct evd_incoming_row *row = &rows->items[i];
         if (row->citation.record == NULL) continue;
         load_fingerprint(rows->call, matcher, row->fingerprint);
-        load_fingerprint(rows->call, matcher, row->legacy_fingerprint);
+        load_fingerprint(rows->call, matcher, row->variant);
+        for (size_t at = 0; at < EVD_FORMER_FINGERPRINTS; at++)
+            load_fingerprint(rows->call, matcher, row->former[at]);
         row->match = row->malformed != 0 ? malformed : evd_matcher_match(matcher, &row->keys);
         refused += row->match.result == EVD_ROW_REFUSED;
     }
@@ -105,7 +132,7 @@ static struct evd_study *study_new(struct evd_call *call, const struct evd_citat
 
 static void fill_study(struct evd_study *study, struct evd_incoming_row *row) {
     struct evd_study_row current = evd_study_row_of(study);
-    unsigned fields = row->keys.fields & ~evd_study_row_fields(&current) & ~row->match.withheld;
+    unsigned fields = (unsigned)row->keys.holder.fields & ~evd_study_row_fields(&current) & ~row->match.withheld;
     if (fields == 0) return;
     if (study->bulk_lock != NULL) {
         row->match.has_warning = true;
@@ -117,18 +144,36 @@ static void fill_study(struct evd_study *study, struct evd_incoming_row *row) {
     row->citation.filled = fields;
 }
 
+/* The record to write under `id`: the stored one while its study exists, or else one for this row. */
+static struct evd_study_fingerprint *pending_fingerprint(struct evd_call *call, struct evd_uuid_map *pending,
+                                                         evd_uuid id, struct evd_row_fingerprint found,
+                                                         const struct evd_incoming_row *row) {
+    struct evd_study_fingerprint *record = evd_uuid_map_get(pending, id);
+    if (record != NULL) return record;
+    record = EVD_NEW(evd_call_arena(call), struct evd_study_fingerprint);
+    *record = (struct evd_study_fingerprint){
+        .base.id = id, .study = row->match.study, .digest = row->keys.digest, .is_export = row->keys.is_export};
+    if (found.record != NULL) record->base = found.record->base;
+    if (found.record != NULL && evd_study_exists(found.study)) *record = *found.record;
+    evd_uuid_map_put(pending, id, record);
+    return record;
+}
+
 /* A match rewrites the record, so that it conflicts with a concurrent removal of the study. */
-static void write_fingerprint(struct evd_call *call, struct evd_uuid_map *written, struct evd_incoming_row *row) {
-    struct evd_study_fingerprint record = {.base.id = row->keys.fingerprint, .study = row->match.study};
-    if (evd_uuid_is_nil(record.base.id) || evd_uuid_map_get(written, record.base.id) != NULL) return;
-    evd_uuid_map_put(written, record.base.id, row);
-    if (row->fingerprint.record == NULL) {
-        EVD_INSERT_RECORD(call, study_fingerprint, &record);
-        return;
-    }
-    record.base = row->fingerprint.record->base;
-    if (evd_study_exists(row->fingerprint.study)) record = *row->fingerprint.record;
-    EVD_REPLACE_RECORD(call, study_fingerprint, &record);
+static void add_fingerprint(struct evd_call *call, struct evd_uuid_map *pending, const struct evd_incoming_row *row) {
+    if (evd_uuid_is_nil(row->keys.fingerprint)) return;
+    struct evd_study_fingerprint *first =
+        pending_fingerprint(call, pending, row->keys.fingerprint, row->fingerprint, row);
+    if (evd_uuid_equal(first->study, row->match.study) || evd_uuid_is_nil(row->keys.variant)) return;
+    first->has_variants = true;
+    (void)pending_fingerprint(call, pending, row->keys.variant, row->variant, row);
+}
+
+static void write_fingerprint(struct evd_call *call, struct evd_uuid_map *pending, evd_uuid id) {
+    struct evd_study_fingerprint *record = evd_uuid_map_get(pending, id);
+    if (record == NULL) return;
+    EVD_PUT_RECORD(call, study_fingerprint, record);
+    evd_uuid_map_put(pending, id, NULL);
 }
 
 static void write_study(struct evd_study_rows *rows, const struct evd_study *stored, struct evd_study *study) {
@@ -158,10 +203,19 @@ void evd_study_rows_write(struct evd_study_rows *rows) {
             evd_uuid_map_put(&studies, row->match.study, study);
         }
         if (rows->merges) fill_study(study, row);
-        write_fingerprint(call, &fingerprints, row);
+        add_fingerprint(call, &fingerprints, row);
+        for (size_t at = 0; at < EVD_STUDY_IDENTIFIERS; at++)
+            if (row->match.secondary & 1U << at)
+                evd_secondary_identities_add(
+                    &rows->secondary, row->keys.identities[at],
+                    (struct evd_secondary_holder){.study = row->match.study, .citation = row->citation.base.id});
         EVD_INSERT_RECORD(call, citation, &row->citation);
     }
-    for (size_t i = 0; i < rows->count; i++)
+    for (size_t i = 0; i < rows->count; i++) {
         if (first_use[i] != NULL) write_study(rows, rows->items[i].stored, first_use[i]);
+        write_fingerprint(call, &fingerprints, rows->items[i].keys.fingerprint);
+        write_fingerprint(call, &fingerprints, rows->items[i].keys.variant);
+    }
+    evd_secondary_identities_write(&rows->secondary);
     evd_identities_write(&rows->identities);
 }

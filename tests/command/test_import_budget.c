@@ -119,13 +119,15 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                 "get operation 1\n"
                                                                 "get importBatch 1\n"
                                                                 "get openOperation 1\n"
-                                                                "get studyIdentity 2\n");
+                                                                "get studyIdentity 2\n"
+                                                                "get secondaryIdentity 2\n");
     ck_assert_str_eq(calls_of(&evd_command_apply_import_batch), "get membership 1\n"
                                                                 "get commandLedger 1\n"
                                                                 "get operation 1\n"
                                                                 "get importBatch 1\n"
                                                                 "get openOperation 1\n"
                                                                 "get studyIdentity 2\n"
+                                                                "get secondaryIdentity 2\n"
                                                                 "scan stage 2\n"
                                                                 "get settingsVersion 2\n"
                                                                 "get stagePool 2\n"

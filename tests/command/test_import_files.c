@@ -110,8 +110,8 @@ static void expect(const char *folder, const struct expectation *expected) {
 
 START_TEST(all_files_of_the_test_data_import_or_are_refused_with_the_reason_a_librarian_understands) {
     static const struct expectation files[] = {
-        {"references/baseline_empty_values.ris", 1, 1, 2}, {"references/baseline_reference_types.ris", 0, 0, 61},
-        {"references/duplicate_records.csv", 9, 1, 4},     {"references/generic.csv", 2, 0, 0},
+        {"references/baseline_empty_values.ris", 2, 0, 2}, {"references/baseline_reference_types.ris", 0, 0, 61},
+        {"references/duplicate_records.csv", 10, 0, 4},    {"references/generic.csv", 2, 0, 0},
         {"references/generic_labels.csv", 2, 4, 0},        {"references/generic_semicolon.csv", 2, 0, 0},
         {"references/generic_tab.tsv", 2, 0, 0},           {"references/missing_values.csv", 1, 1, 2},
         {"references/ovid_zotero.ris", 6, 0, 0},           {"references/proquest.ris", 6, 0, 0},

@@ -212,17 +212,21 @@ START_TEST(a_match_that_races_the_undo_keeps_the_study) {
 }
 END_TEST
 
+static void run_backfill(void) {
+    struct asked *job = asked_new(&house, evd_job_backfill_citations.command,
+                                  (struct evd_ids){.project = house.project}, house.admin, command_id(0), NULL);
+    asked_go(job);
+    asked_await(job);
+    asked_drop(job);
+}
+
 START_TEST(an_older_study_gets_a_citation_and_matches_its_record_again) {
     begin();
     evd_uuid first = import("title,year\nEditorial,1995\n", "1 0 0"), id = study_of(first)->base.id;
     struct evd_study_row row = evd_study_row_of(study_of(first));
     behind_lose(&house, EVD_IN_CITATION, id);
     behind_lose(&house, EVD_IN_STUDY_FINGERPRINT, evd_study_row_fingerprint(&row, house.project, EVD_FIELDS_ALL));
-    struct asked *job = asked_new(&house, evd_job_backfill_citations.command,
-                                  (struct evd_ids){.project = house.project}, house.admin, command_id(0), NULL);
-    asked_go(job);
-    asked_await(job);
-    asked_drop(job);
+    run_backfill();
     ck_assert(evd_text_equal(BEHIND_READ(&house, citation, id, &arena)->source, EVD_TEXT("Embase")));
     ck_assert_int_eq(study_of(first)->base.version, 1);
     (void)import("title,year\nEditorial,1995\n", "0 1 0");
@@ -305,6 +309,115 @@ START_TEST(letters_that_share_doi_and_title_stay_apart) {
 }
 END_TEST
 
+START_TEST(abstracts_and_letters_that_share_a_doi_stay_apart_in_doubt) {
+    static const struct {
+        const char *a, *b, *counts; /* title,authors,pages */
+    } pairs[] = {
+        {"Dietary nitrate,Lund A,12", "Dietary nitrite,Lund A,13", "2 0 0"},
+        {"Dietary nitrate,Lund A,S12", "Dietary nitrite,Lund A,S12", "2 0 0"},
+        {"Dietary nitrate,Lund A,", "Dietary nitrite,Lund A,", "2 0 0"},
+        {"Dietary nitrate,Lund A,12-19", "Dietary nitrete,Lund A,12", "1 1 0"},
+        {"Tumour size,Lund A,S12", "Tumor size,Lund A,", "1 1 0"},
+        {"Falls at <65,Lund A,S4", "Falls at ≥65,Lund A,S4", "2 0 0"},
+        {"Falls at 65,Lund A,S4", "Falls at >65,Lund A,S5", "2 0 0"},
+        {"Falls at >=65,Lund A,S4", "Falls at ≥65,Lund A,S4", "1 1 0"},
+        {"Exercise in heart failure,Lund A,S7", "Exercise in heart failure: a survey,Lund A,S34", "2 0 0"},
+        {"Exercise in heart failure,Lund A,03-Sep", "Exercise in heart failure: a survey,Lund A,9", "1 1 0"},
+        {"Aspirin,Lund A,145", "Aspirin,Moe B; Berg C,145-146", "2 0 0"},
+        {"Aspirin,Ada Lund,145", "Aspirin,Ada Moe,145", "2 0 0"},
+        {"Aspirin,Li Y,", "Aspirin,Collins P,", "2 0 0"},
+        {"Aspirin,Müller P,145", "Aspirin,Peter Mueller,145", "1 1 0"},
+        {"Aspirin,Lund A,145", "Aspirin,ASPREE Group,145", "1 1 0"},
+    };
+    begin();
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        const char *csv =
+            evd_text_print(&arena, "doi,title,authors,pages\n10.1/%zu,%s\n10.1/%zu,%s\n", i, pairs[i].a, i, pairs[i].b)
+                .bytes;
+        (void)import(csv, pairs[i].counts);
+        (void)import(csv, "0 2 0");
+    }
+    correct(study_of(import("title,authors\nAspirin,Roe R\n", "1 0 0")), "\"doi\":\"10.1/10\"", EVD_OK);
+    end();
+}
+END_TEST
+
+START_TEST(records_that_differ_in_a_column_that_is_not_read_stay_apart) {
+    static const char csv[] = "title,publisher\nAtlas,North\nAtlas,South\nAtlas,South\n";
+    begin();
+    (void)undo(import(csv, "2 1 0"));
+    evd_uuid north = import("title,publisher\nAtlas,North\n", "1 0 0");
+    (void)import("title,publisher\nAtlas,South\n", "1 0 0");
+    (void)undo(north);
+    (void)import("publisher,title\nSouth,Atlas\n", "0 1 0");
+    (void)import(csv, "1 2 0");
+    (void)import(csv, "0 3 0");
+    (void)import("TY  - JOUR\nID  - 0190aaaa-0000-7000-8000-000000000001\nTI  - Atlas\nER  - \n", "0 1 0");
+    end();
+}
+END_TEST
+
+/* Imports a record without identifiers as a release did, which stored no digest. */
+static evd_uuid import_as_released(const char *csv) {
+    evd_uuid done = import(csv, "1 0 0");
+    struct evd_study_row row = evd_study_row_of(study_of(done));
+    struct evd_study_fingerprint *fingerprint =
+        BEHIND_READ(&house, study_fingerprint, evd_study_row_fingerprint(&row, house.project, EVD_FIELDS_ALL), &arena);
+    fingerprint->digest = 0;
+    BEHIND_REPLACE(&house, study_fingerprint, fingerprint);
+    return done;
+}
+
+START_TEST(a_file_that_a_release_imported_matches_again) {
+    begin();
+    (void)import_as_released("title\nAtlas\n");
+    (void)import("title,publisher\nAtlas,North\n", "0 1 0");
+    (void)import_as_released("title\nStroke\n");
+    (void)import("@book{a,\n title = {Stroke},\n subtitle = {The arm}\n}\n", "0 1 0");
+    evd_uuid trial = import_as_released("title\nDrug Q\n");
+    (void)import("NCT Number,Study Title\nNCT09000001,Drug Q\nNCT09000002,Drug Q\n", "1 1 0");
+    ck_assert(evd_text_equal(study_of(trial)->custom_id, EVD_TEXT("NCT09000001")));
+    end();
+}
+END_TEST
+
+START_TEST(subtitles_and_the_numbers_of_registrations_are_read) {
+    begin();
+    evd_uuid book = import("@book{a,\n subtitle = {The arm},\n title = {Stroke}\n}\n", "1 0 0");
+    ck_assert(evd_text_equal(study_of(book)->title, EVD_TEXT("Stroke: The arm")));
+    (void)import("TrialID,title,status\nISRCTN90000001,Zinc,Open\nISRCTN90000001,Zinc,Closed\n", "1 1 0");
+    (void)import("TrialID,title,doi\nISRCTN90000001,Zinc,10.1/a\nISRCTN90000001,Zinc,10.1/b\n", "2 0 0");
+    end();
+}
+END_TEST
+
+START_TEST(a_second_identifier_leads_to_the_study_until_its_import_is_undone) {
+    begin();
+    evd_uuid first = import("title,doi,pmid\nWalking,10.1/a,7\n", "1 0 0");
+    evd_uuid second = import("title,doi,pmid\nWalking,10.1/b,7\nWalking,10.1/b,\n", "0 2 0");
+    (void)undo(import("title,doi\n,10.1/b\nWalking,10.1/b\nSleep,10.1/b\n", "1 2 0"));
+    ck_assert(evd_text_equal(study_of(first)->doi, EVD_TEXT("10.1/a")));
+    (void)undo(second);
+    (void)import("title,doi\nWalking,10.1/b\n", "1 0 0");
+    end();
+}
+END_TEST
+
+START_TEST(a_doi_that_was_stored_damaged_is_found_until_it_is_corrected) {
+    begin();
+    evd_uuid first = import("title\nWalking\n", "1 0 0");
+    struct evd_study *study = study_of(first);
+    study->doi = EVD_TEXT("10.1/a%281%29/full");
+    BEHIND_REPLACE(&house, study, study);
+    run_backfill();
+    (void)undo(import("title,doi\nWalking,10.1/a%281%29/full\n", "0 1 0"));
+    (void)undo(import("title,doi\nWalking,10.1/a(1)\n", "0 1 0"));
+    correct(study_of(first), "\"doi\":\"10.1/b\"", EVD_OK);
+    (void)import("title,doi\nWalking,10.1/a(1)\n", "1 0 0");
+    end();
+}
+END_TEST
+
 START_TEST(a_long_check_reports_its_progress) {
     struct evd_buffer csv;
     begin();
@@ -336,4 +449,8 @@ EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_matc
               an_older_study_gets_a_citation_and_matches_its_record_again,
               a_match_recorded_before_citations_existed_keeps_the_study_until_it_is_undone,
               an_identifier_at_its_limit_refuses_further_holders, random_imports_stay_consistent_and_undo_completely,
-              letters_that_share_doi_and_title_stay_apart, a_long_check_reports_its_progress)
+              letters_that_share_doi_and_title_stay_apart, abstracts_and_letters_that_share_a_doi_stay_apart_in_doubt,
+              records_that_differ_in_a_column_that_is_not_read_stay_apart, a_file_that_a_release_imported_matches_again,
+              subtitles_and_the_numbers_of_registrations_are_read,
+              a_second_identifier_leads_to_the_study_until_its_import_is_undone,
+              a_doi_that_was_stored_damaged_is_found_until_it_is_corrected, a_long_check_reports_its_progress)

@@ -91,6 +91,7 @@
 
 /* Imports. */
 #define EVD_LIMIT_IDENTITY_HOLDERS   2000            /* studies that share one identifier */
+#define EVD_LIMIT_SECONDARY_HOLDERS  16              /* matches remembered per second identifier */
 #define EVD_LIMIT_IMPORT_BATCH_BYTES (288 * EVD_KIB) /* a batch ends with the row that passes this size */
 #define EVD_LIMIT_IMPORT_KEPT_BYTES  (768 * EVD_MIB) /* all rows as they are stored, labels' names included */
 #define EVD_LIMIT_IMPORT_ARENA_BYTES (256 * EVD_MIB) /* of one step, which reads every study its rows match */

@@ -32,6 +32,12 @@ struct evd_reference_features {
 /** The texts are in the arena. */
 struct evd_reference_features evd_reference_features_of(const struct evd_study *study, struct evd_arena *arena);
 
+/** The first number in a page range; 0 when there is none, or when the range is mangled, as in "03-Sep". */
+int32_t evd_first_page(struct evd_text pages);
+
+/** Did it appear in a supplement or at a conference? */
+bool evd_study_is_in_supplement(const struct evd_study *study);
+
 /** The size of the intersection. */
 int evd_sketch_common(const struct evd_sketch *a, const struct evd_sketch *b);
 

@@ -53,6 +53,12 @@ evd_uuid evd_study_row_identity(const struct evd_study_row *row, evd_uuid projec
 /** A hash of these fields, to recognise a repeated record. Nil when the row has an identifier. */
 evd_uuid evd_study_row_fingerprint(const struct evd_study_row *row, evd_uuid project, unsigned fields);
 
+/** The key of the record with this fingerprint and source digest. Nil when either is missing. */
+evd_uuid evd_fingerprint_variant(evd_uuid fingerprint, int64_t digest);
+
+/** A deep copy, in the arena. */
+struct evd_source_record *evd_source_record_copy(const struct evd_source_record *source, struct evd_arena *arena);
+
 /** Copy these fields from `row`, or clear them when it is NULL. Borrows the texts. */
 void evd_study_set_fields(struct evd_study *study, const struct evd_study_row *row, unsigned fields);
 

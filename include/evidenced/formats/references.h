@@ -71,6 +71,7 @@ struct evd_reference_row {
     int64_t number, last_number; /* the same but for EVD_REFERENCE_EMPTY and RIS: its last line */
     /* A text without bytes and a year of 0 were not given. Of a refused row: what could be read of it. */
     struct evd_study_row study;
+    struct evd_source_record source;
     /* Unscreened metadata: what the columns asked for say, as it stands; in the order of the options, none empty. */
     struct evd_study_label *labels;
     size_t label_count;

@@ -35,7 +35,7 @@ const struct evd_study_identity *evd_identities_get(const struct evd_identities 
 void evd_identities_load(const struct evd_identities *identities, struct evd_matcher *matcher);
 
 /**
- * The holder that prevents `study` from taking its identifier in `field`: one whose title does not differ, or any when
+ * The holder that prevents `study` from taking its identifier in `field`: one that may be the same work, or any when
  * the identifier is at its limit. Nil when there is none, or when the study already holds the identifier.
  */
 evd_uuid evd_identities_conflict(const struct evd_identities *identities, const struct evd_study *study, size_t field);

@@ -7,6 +7,7 @@
 #define EVIDENCED_WORKFLOW_STUDY_ROWS_H
 
 #include "evidenced/workflow/identities.h"
+#include "evidenced/workflow/secondary_identities.h"
 #include "evidenced/workflow/study_update.h"
 
 struct evd_incoming_row {
@@ -17,7 +18,7 @@ struct evd_incoming_row {
     struct evd_row_fingerprint {
         const struct evd_study_fingerprint *record;
         const struct evd_study *study;
-    } fingerprint, legacy_fingerprint;
+    } fingerprint, variant, former[EVD_FORMER_FINGERPRINTS];
     const struct evd_study *stored; /* the matched study */
 };
 
@@ -26,14 +27,19 @@ struct evd_study_rows {
     struct evd_incoming_row *items;
     size_t count;
     struct evd_identities identities;
+    struct evd_secondary_identities secondary;
     const struct evd_workflow *workflow;
     bool merges;
 };
 
 void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, size_t count);
 
-/** Set row `at` and request what matching it needs. An added study gets the id of its citation. */
-void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct evd_citation *citation);
+/**
+ * Set row `at` and request what matching it needs. An added study gets the id of its citation. `source` is NULL for a
+ * record that came from no file.
+ */
+void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct evd_citation *citation,
+                         const struct evd_source_record *source);
 
 /** Fetch what matching needs. */
 void evd_study_rows_fetch(struct evd_study_rows *rows);

@@ -153,6 +153,7 @@ static void find_reference(const struct parser *parser) {
         (void)reject(parser, row->refusal.column - 1, row->refusal.code);
     } else { /* a deep copy, because the reader reuses the row's memory */
         struct evd_image image = evd_bson_encode(&evd_type_study_row, &row->study, parser->arena);
+        parser->row->source = evd_source_record_copy(&row->source, parser->arena);
         parser->row->reference = EVD_NEW(parser->arena, struct evd_study_row);
         if (evd_bson_decode(&evd_type_study_row, image.bson, image.size_bytes, parser->arena, parser->row->reference) !=
             EVD_DECODED)

@@ -3,7 +3,7 @@
  * studies of a swap hold the same identifier.
  */
 #include "commands/bulk/bulk.h"
-#include "evidenced/domain/title.h"
+#include "evidenced/domain/identity_holder.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
@@ -28,10 +28,13 @@ static const struct evd_study_identity *identity_of(const struct evd_bulk_batch 
     return evd_uuid_is_nil(id) ? &none : evd_identities_get(&batch->identities, id);
 }
 
-static struct evd_text new_title_key(struct evd_call *call, const struct evd_bulk_batch *batch, size_t at) {
+/* The study as the update leaves it. */
+static struct evd_identity_holder new_holder(struct evd_call *call, const struct evd_bulk_batch *batch, size_t at) {
     const struct evd_study_patch *after = batch->changes[at].after;
-    bool is_retitled = after->fields & EVD_FIELDS_TITLE || batch->studies[at] == NULL;
-    return evd_title_key(is_retitled ? after->values->title : batch->studies[at]->title, evd_call_arena(call));
+    struct evd_study study = {.base.id = batch->changes[at].study};
+    if (batch->studies[at] != NULL) study = *batch->studies[at];
+    evd_study_set_fields(&study, after->values, (unsigned)after->fields);
+    return evd_identity_holder_of(&study, evd_call_arena(call));
 }
 
 void evd_bulk_identities_read(struct evd_call *call, struct evd_bulk_batch *batch, bool all) {
@@ -68,14 +71,18 @@ static struct evd_bulk_problem *held_by(struct evd_call *call, size_t field, evd
 
 /* A holder whose identifier this update changes either gives it up, or has passed evd_bulk_identifiers_reserve. */
 static bool is_rival(struct evd_call *call, const struct evd_bulk_batch *batch,
-                     const struct evd_identity_holder *holder, size_t field, struct evd_text title_key) {
+                     const struct evd_identity_holder *holder, size_t field, const struct evd_identity_holder *taker) {
     const struct evd_bulk_change *change =
         evd_bulk_related(batch, EVD_IN_BULK_CHANGE, evd_bulk_change_id(call->ids.operation, holder->study));
-    struct evd_text other_key = holder->title_key;
+    struct evd_identity_holder other = *holder;
     if (change != NULL && change->after->fields & 1U << field) return false;
-    if (change != NULL && change->after->fields & EVD_FIELDS_TITLE)
-        other_key = evd_title_key(change->after->values->title, evd_call_arena(call));
-    return evd_title_compare(title_key, other_key) != EVD_TITLE_DIFFERENT;
+    if (change != NULL && change->after->fields & EVD_FIELDS_TITLE) {
+        other.title_key = evd_title_key(change->after->values->title, evd_call_arena(call));
+        other.title_signs = evd_title_signs(change->after->values->title, evd_call_arena(call));
+    }
+    if (change != NULL && change->after->fields & EVD_FIELDS_AUTHORS) other.author_key = (struct evd_text){0};
+    if (change != NULL && change->after->fields & EVD_FIELDS_PAGES) other.first_page = 0;
+    return evd_identity_holders_compare(taker, &other, 1U << field) != EVD_TITLE_DIFFERENT;
 }
 
 struct evd_bulk_problem *evd_bulk_identifier_conflict(struct evd_call *call, const struct evd_bulk_batch *batch,
@@ -86,9 +93,9 @@ struct evd_bulk_problem *evd_bulk_identifier_conflict(struct evd_call *call, con
     for (size_t field = 0; field < EVD_STUDY_IDENTIFIERS; field++) {
         const struct evd_study_identity *identity = identity_of(batch, after, field);
         if (identity->holders.count == 0) continue;
-        struct evd_text title_key = new_title_key(call, batch, at);
+        struct evd_identity_holder taker = new_holder(call, batch, at);
         for (size_t i = 0; i < identity->holders.count; i++)
-            if (is_rival(call, batch, &identity->holders.items[i], field, title_key))
+            if (is_rival(call, batch, &identity->holders.items[i], field, &taker))
                 return held_by(call, field, identity->holders.items[i].study);
     }
     return NULL;
@@ -99,7 +106,7 @@ static struct evd_bulk_problem *reserve(struct evd_call *call, struct evd_bulk_i
     if (record->holders.count == EVD_LIMIT_IDENTITY_HOLDERS)
         return evd_bulk_problem_new(evd_call_arena(call), EVD_ERROR_TOO_MANY_HOLDERS, evd_study_field_name(field));
     for (size_t i = 0; i < record->holders.count; i++)
-        if (evd_title_compare(holder->title_key, record->holders.items[i].title_key) != EVD_TITLE_DIFFERENT)
+        if (evd_identity_holders_compare(holder, &record->holders.items[i], 1U << field) != EVD_TITLE_DIFFERENT)
             return held_by(call, field, record->holders.items[i].study);
     EVD_LIST_PUT(evd_call_arena(call), record->holders, NULL, holder);
     return NULL;
@@ -122,8 +129,7 @@ struct evd_bulk_problem **evd_bulk_identifiers_reserve(struct evd_call *call, co
                 records[count] = stored != NULL ? *stored : (struct evd_bulk_identifier){.base.id = id};
                 evd_uuid_map_put(&by_id, id, &records[count++]);
             }
-            struct evd_identity_holder holder = {.study = batch->changes[i].study,
-                                                 .title_key = new_title_key(call, batch, i)};
+            struct evd_identity_holder holder = new_holder(call, batch, i);
             problems[i] = reserve(call, evd_uuid_map_get(&by_id, id), field, &holder);
         }
     }

@@ -133,11 +133,12 @@ static void match_references(struct evd_call *call, struct evd_bulk_batch *batch
         if (references.count == 0) evd_study_rows_init(&references, call, batch->count);
         struct evd_citation citation = {.base.id = evd_made_id("unmatched", call->ids.project, call->ids.operation, i),
                                         .record = batch->rows[i].reference};
-        evd_study_rows_want(&references, i, &citation);
+        evd_study_rows_want(&references, i, &citation, batch->rows[i].source);
     }
     if (references.count == 0) return;
     evd_study_rows_fetch(&references);
     evd_matcher_init(&matcher, evd_call_arena(call), batch->count, true);
+    matcher.only_finds = true;
     (void)evd_study_rows_match(&references, &matcher);
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_match *match = &references.items[i].match;

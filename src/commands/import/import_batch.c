@@ -24,6 +24,7 @@ struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct e
         evd_arena_copy(evd_call_arena(call), batch->rows.items, batch->rows.count * sizeof *batch->rows.items);
     for (size_t i = 0; i < results->rows.count; i++) {
         results->rows.items[i].given = NULL;
+        results->rows.items[i].source = NULL;
         results->rows.items[i].labels.count = 0;
     }
     return results;

@@ -134,14 +134,15 @@ static bool is_touched(const struct evd_undone_study *study) {
     return study->has_session || evd_study_is_touched(study->stored);
 }
 
-static void remove_study(struct evd_call *call, const struct evd_undone_study *study) {
+static void remove_study(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_undone_study *study) {
     struct evd_study *changed = study->changed;
     changed->removed = EVD_NEW(evd_call_arena(call), struct evd_study_removal);
     *changed->removed = (struct evd_study_removal){.operation = call->ids.operation, .at = evd_stamp_ms(call->stamp)};
     changed->random_key = 0;
-    /* Conflicts with a concurrent match by fingerprint. */
-    if (study->fingerprint != NULL && evd_uuid_equal(study->fingerprint->study, changed->base.id))
-        EVD_REPLACE_RECORD(call, study_fingerprint, EVD_CHANGE(call, study_fingerprint, study->fingerprint));
+    /* Conflicts with a concurrent match by fingerprint. Variants share the record, which is written once. */
+    if (study->fingerprint == NULL || evd_uuid_map_get(&undo->by_id, study->fingerprint->base.id) != NULL) return;
+    evd_uuid_map_put(&undo->by_id, study->fingerprint->base.id, changed);
+    EVD_REPLACE_RECORD(call, study_fingerprint, EVD_CHANGE(call, study_fingerprint, study->fingerprint));
 }
 
 static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_undone_study *study) {
@@ -151,7 +152,7 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
     bool is_removed = study->is_added && !is_matched && !is_touched(study);
     if (!is_removed && study->emptied == 0) return;
     if (study->emptied != 0) empty_fields(call, undo, study);
-    if (is_removed) remove_study(call, study);
+    if (is_removed) remove_study(call, undo, study);
     evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);
     if (study->update != NULL)
         evd_study_update_write(call, study->update);

@@ -25,7 +25,7 @@ static struct import_step *want_rows(struct evd_call *call) {
                                         .place = row->place,
                                         .record = row->given,
                                         .labels = {row->labels.items, row->labels.count}};
-        if (row->given != NULL) evd_study_rows_want(&state->rows, i, &citation);
+        if (row->given != NULL) evd_study_rows_want(&state->rows, i, &citation, row->source);
     }
     return state;
 }

@@ -11,6 +11,7 @@
 #include "evidenced/domain/study_fields.h"
 #include "evidenced/domain/study_identity.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/secondary_identities.h"
 
 enum { QUERY_BYTES = 1000, SCANS = 24, SCAN_ENTRIES = 100, BACKLOG_RECORDS = 50, BACKLOG_STUDIES = 500 };
 enum { BY_IDENTIFIER, BY_WORDS }; /* the cursor's value */
@@ -45,16 +46,23 @@ static void add_holder(struct search *search, evd_uuid study) {
 
 static void match_identifiers(struct evd_call *call, struct search *search, struct evd_text query) {
     const struct evd_study_identity *identities[EVD_STUDY_IDENTIFIERS] = {NULL};
-    evd_uuid id;
+    struct evd_secondary_identities secondary;
+    evd_uuid id, keys[EVD_STUDY_IDENTIFIERS] = {0};
+    evd_secondary_identities_init(&secondary, call, EVD_STUDY_IDENTIFIERS);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
         struct evd_text value = evd_study_identity_normalise(evd_study_field_kind(i), query, evd_call_arena(call));
-        if (value.bytes != NULL)
-            EVD_WANT(call, STUDY_IDENTITY, evd_study_identity_id(call->ids.project, evd_study_field_kind(i), value),
-                     &identities[i]);
+        if (value.bytes != NULL) keys[i] = evd_study_identity_id(call->ids.project, evd_study_field_kind(i), value);
+        EVD_WANT(call, STUDY_IDENTITY, keys[i], &identities[i]);
+        evd_secondary_identities_want(&secondary, keys[i]);
     }
     evd_reader_fetch(call);
+    evd_secondary_identities_read_holders(&secondary);
     if (evd_uuid_parse(evd_text_trim(query), &id)) add_holder(search, id);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
+        if (evd_uuid_is_nil(keys[i])) continue;
+        const struct evd_secondary_identity *other = evd_secondary_identities_get(&secondary, keys[i]);
+        for (size_t at = 0; at < other->holders.count; at++)
+            add_holder(search, other->holders.items[at].study);
         if (identities[i] == NULL) continue;
         add_holder(search, identities[i]->study);
         for (size_t at = 0; at < identities[i]->holders.count; at++)
@@ -139,8 +147,8 @@ static struct evd_outcome search_parse(struct evd_call *call) {
 
 static void search_read(struct evd_call *call) {
     enum {
-        MAX_MATCHES =
-            1 + EVD_STUDY_IDENTIFIERS * (EVD_LIMIT_IDENTITY_HOLDERS + 1) + BACKLOG_STUDIES + SCANS * SCAN_ENTRIES
+        MAX_MATCHES = 1 + EVD_STUDY_IDENTIFIERS * (EVD_LIMIT_IDENTITY_HOLDERS + EVD_LIMIT_SECONDARY_HOLDERS + 1) +
+                      BACKLOG_STUDIES + SCANS * SCAN_ENTRIES
     };
     struct search *search = EVD_CALL_STATE(call, search);
     struct evd_argument query = evd_call_argument(call, &query_parameter);

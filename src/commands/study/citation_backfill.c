@@ -1,10 +1,11 @@
 /*
  * Gives each study of the first release the citation that added it, made from its current fields, and a fingerprint
- * when it has no identifier. Studies are not changed.
+ * when it has no identifier. A DOI that a release stored damaged gets a secondary identity in its normal form. Studies
+ * are not changed.
  */
 #include "commands/support.h"
 #include "evidenced/runtime/job.h"
-#include "evidenced/workflow/identities.h"
+#include "evidenced/workflow/secondary_identities.h"
 
 enum { PAGE_STUDIES = 100 };
 
@@ -12,14 +13,16 @@ struct backfill {
     const struct evd_citation_backfill *progress;
     const struct evd_study *const *studies;
     size_t count;
+    struct evd_secondary_identities dois;
     struct backfill_item {
         const struct evd_citation *citation;
         const struct evd_operation *import;
+        evd_uuid doi; /* nil: it is not damaged */
     } items[PAGE_STUDIES];
 };
 
 static bool is_done(const struct backfill *state) {
-    return state->progress != NULL && state->progress->is_done;
+    return state->progress != NULL && state->progress->checks_dois && state->progress->is_done;
 }
 
 static void backfill_read(struct evd_call *call) {
@@ -29,17 +32,21 @@ static void backfill_read(struct evd_call *call) {
     EVD_WANT(call, CITATION_BACKFILL, call->ids.project, &state->progress);
     evd_reader_fetch(call);
     if (is_done(state)) return;
-    if (state->progress != NULL) {
+    if (state->progress != NULL && state->progress->checks_dois) {
         after.i64 = state->progress->after_key;
         scan.after = &after;
         scan.after_id = state->progress->after_study;
     }
     evd_reader_scan(call, &scan, &state->studies, &state->count);
+    evd_secondary_identities_init(&state->dois, call, state->count);
     for (size_t i = 0; i < state->count; i++) {
         EVD_WANT(call, CITATION, state->studies[i]->base.id, &state->items[i].citation);
         EVD_WANT(call, OPERATION, state->studies[i]->imported_by, &state->items[i].import);
+        state->items[i].doi = evd_repaired_doi_id(call, state->studies[i]);
+        evd_secondary_identities_want(&state->dois, state->items[i].doi);
     }
     evd_reader_fetch(call);
+    evd_secondary_identities_read_holders(&state->dois);
 }
 
 static void cite(struct evd_call *call, struct evd_uuid_map *written, const struct evd_study *study,
@@ -62,7 +69,7 @@ static void cite(struct evd_call *call, struct evd_uuid_map *written, const stru
 }
 
 static void backfill_derive(struct evd_call *call) {
-    const struct backfill *state = call->state;
+    struct backfill *state = call->state;
     struct evd_citation_backfill progress = {.base.id = call->ids.project};
     struct evd_uuid_map fingerprints;
     evd_job_run_of(call)->again = state->count == PAGE_STUDIES;
@@ -71,9 +78,14 @@ static void backfill_derive(struct evd_call *call) {
     evd_uuid_map_init(&fingerprints, evd_call_arena(call), state->count);
     for (size_t i = 0; i < state->count; i++) {
         if (state->items[i].citation == NULL) cite(call, &fingerprints, state->studies[i], state->items[i].import);
+        if (!evd_uuid_is_nil(state->items[i].doi))
+            evd_secondary_identities_add(&state->dois, state->items[i].doi,
+                                         (struct evd_secondary_holder){.study = state->studies[i]->base.id});
         progress.after_key = state->studies[i]->random_key;
         progress.after_study = state->studies[i]->base.id;
     }
+    evd_secondary_identities_write(&state->dois);
+    progress.checks_dois = true;
     progress.is_done = state->count < PAGE_STUDIES;
     if (state->progress == NULL)
         EVD_INSERT_RECORD(call, citation_backfill, &progress);

@@ -22,7 +22,7 @@ static void add_read(struct evd_call *call) {
         struct evd_citation citation = {.base.id = evd_made_id("study", call->ids.project, call->command_id, i),
                                         .place = (int64_t)i + 1,
                                         .record = &request->studies.items[i]};
-        evd_study_rows_want(&state->rows, i, &citation);
+        evd_study_rows_want(&state->rows, i, &citation, NULL);
     }
     (void)evd_study_rows_prepare(&state->rows, false);
 }

@@ -61,6 +61,26 @@ START_TEST(a_doi_is_found_in_every_spelling_of_it) {
 }
 END_TEST
 
+START_TEST(a_damaged_doi_is_repaired) {
+    EACH_IS(EVD_IDENTITY_DOI, {"10.1000/6&lt;4::A&gt;3.0.CO;2-#", "10.1000/6<4::a>3.0.co;2-#"},
+            {"10.1000/6&amp;lt;4&#62;&#x3E;", "10.1000/6<4>>"}, {"10.1000%2Fa%2820%2529", "10.1000/a(20)"},
+            {"10.1000/a\u2010b\u2013c\u2212d\u00ADe&ndash;f%E2%80%93g", "10.1000/a-b-c-de-f-g"},
+            {"10.1000/a\\_b", "10.1000/a_b"}, {"10.1000/a/abstract;jsessionid=1", "10.1000/a"},
+            {"10.1000/a/full/html?via=x", "10.1000/a"}, {"10.1000/a#sec2", "10.1000/a"}, {"10.1000/a/", "10.1000/a"},
+            {"10.1101/2020.01v2.full.pdf", "10.1101/2020.01"});
+}
+END_TEST
+
+START_TEST(registry_numbers_are_told_from_other_ids) {
+    static const char *const numbers[] = {"NCT09000001",    "ChiCTR-IOR-1900001", "CTRI/2020/05/025013",
+                                          "2015-001234-56", "RBR-9d8z6m",         "NL8491"},
+                             *const others[] = {"", "17", "NCT", "NLM123456", "2015-01-02", "NCT09000001; NCT09000002"};
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
+        ck_assert(evd_is_registry_number(evd_text_from(numbers[i])) &&
+                  !evd_is_registry_number(evd_text_from(others[i])));
+}
+END_TEST
+
 START_TEST(what_belongs_to_a_doi_stays) {
     EACH_IS(EVD_IDENTITY_DOI, {"10.1000.10/123", "10.1000.10/123"},
             {"10.1037//0022-006x.71.1.31", "10.1037//0022-006x.71.1.31"},
@@ -69,7 +89,7 @@ START_TEST(what_belongs_to_a_doi_stays) {
              "10.1002/(sici)1099-1077(199908)14:1+<s72::aid-hup120>3.0.co;2-#"},
             {"https://doi.org/10.1002/%28SICI%291099-1077%28199908%2914:1+%3CS72::AID-HUP120%3E3.0.CO;2-%23",
              "10.1002/(sici)1099-1077(199908)14:1+<s72::aid-hup120>3.0.co;2-#"},
-            {"10.1000/a%2Fb", "10.1000/a%2fb"}, /* not an address: nothing is encoded */
+            {"10.1000/abstract", "10.1000/abstract"}, {"10.1000/r&d", "10.1000/r&d"}, {"10.1000/a.v2", "10.1000/a.v2"},
             {"https://doi.org/10.1000/50%", "10.1000/50%"}, {"https://doi.org/10.1000/5%zz", "10.1000/5%zz"},
             {"10.1000/a?b", "10.1000/a?b"}, {"10.1000/\xC3\x89t\xC3\xA9", "10.1000/\xC3\x89t\xC3\xA9"},
             {"10.1000/doi:10.1000", "10.1000/doi:10.1000"}, {"10.1/x", "10.1/x"});
@@ -323,9 +343,10 @@ START_TEST(every_identifier_of_three_real_reviews_is_found) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: identifiers of studies", a_doi_is_found_in_every_spelling_of_it, what_belongs_to_a_doi_stays,
-              what_is_no_doi_is_none, a_pmid_is_found_in_every_spelling_of_it,
-              an_openalex_id_is_found_in_every_spelling_of_it, a_custom_id_is_trimmed_and_otherwise_kept,
-              an_identifier_longer_than_its_record_holds_is_none, a_missing_text_holds_no_identifier,
-              a_normal_form_is_its_own_normal_form, the_key_of_an_identifier_is_the_same_for_ever,
-              keys_differ_by_project_kind_and_value, every_identifier_of_three_real_reviews_is_found)
+EVD_TEST_MAIN("domain: identifiers of studies", a_doi_is_found_in_every_spelling_of_it, a_damaged_doi_is_repaired,
+              registry_numbers_are_told_from_other_ids, what_belongs_to_a_doi_stays, what_is_no_doi_is_none,
+              a_pmid_is_found_in_every_spelling_of_it, an_openalex_id_is_found_in_every_spelling_of_it,
+              a_custom_id_is_trimmed_and_otherwise_kept, an_identifier_longer_than_its_record_holds_is_none,
+              a_missing_text_holds_no_identifier, a_normal_form_is_its_own_normal_form,
+              the_key_of_an_identifier_is_the_same_for_ever, keys_differ_by_project_kind_and_value,
+              every_identifier_of_three_real_reviews_is_found)

@@ -52,6 +52,7 @@ static const struct {
     {61, "studyFingerprint"},
     {62, "stagedUpload"},
     {63, "citationBackfill"},
+    {64, "secondaryIdentity"},
     {70, "bulkChunk"},
     {71, "bulkChange"},
     {72, "bulkIdentifier"},
