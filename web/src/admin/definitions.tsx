@@ -6,11 +6,12 @@ import { useProject } from '../context';
 import { Questions } from '../form/questions';
 import { FormTree, type Question } from '../form/tree';
 import { choose, type Resolution } from '../reconcile/resolution';
-import { Download, Field, Form, textOf } from '../ui/controls';
+import { Download, Field, Form } from '../ui/controls';
 import { count, words } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, Table, Totals } from '../ui/layout';
 import { OperationProgress } from './operation';
+import { editedProfile, ProfileFields } from './profile-fields';
 
 type PublisherProps = {
   /** Stores the draft and starts its preview. */
@@ -202,20 +203,9 @@ function ProfileCard({
   reload: () => Promise<void>;
 }) {
   const { api } = useProject(),
-    [baseVersion, setBaseVersion] = useState(version),
-    reasons = definition?.exclusionReasons ?? [];
+    [baseVersion, setBaseVersion] = useState(version);
   async function prepare(data: FormData) {
-    const labels = new Set(
-      textOf(data, 'reasons')
-        .split('\n')
-        .map((line) => line.trim())
-        .filter(Boolean),
-    );
-    const exclusionReasons = [...labels].map(
-      (label, index) =>
-        reasons.find((reason) => reason.label === label) ?? { id: `reason-${baseVersion}-${index + 1}`, label },
-    );
-    const edited = { ...definition!, criteria: textOf(data, 'criteria') || undefined, exclusionReasons };
+    const edited = editedProfile(definition!, data);
     setBaseVersion(
       (await api.post('/profiles/{profile}/draft', { profile }, { baseVersion, definition: edited })).version,
     );
@@ -230,14 +220,7 @@ function ProfileCard({
           onPublished={reload}
           summary={(impact) => <Totals values={{ 'Votes cast': impact.completed }} />}
         >
-          <div class="columns">
-            <Field label="Eligibility criteria" hint="Shown beside every study.">
-              <textarea name="criteria" rows={4} defaultValue={definition.criteria} />
-            </Field>
-            <Field label="Exclusion reasons" hint="One per line. A reworded reason counts as a new one.">
-              <textarea name="reasons" rows={4} defaultValue={reasons.map(({ label }) => label).join('\n')} />
-            </Field>
-          </div>
+          <ProfileFields definition={definition} nextVersion={publishedVersion + 1} />
         </Publisher>
       )}
     </Card>

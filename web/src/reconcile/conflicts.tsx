@@ -4,12 +4,13 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { DecisionPanel, loadScreening, type Decision } from '../review/decision';
 import { StudyText } from '../review/study';
-import { Button } from '../ui/controls';
+import { Button, Field } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
 import { useNavigate } from '../ui/hooks';
 import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { candidateLabel } from './resolution';
+import { VoteConflicts } from './vote-conflicts';
 
 function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   const { api, link, hasRole } = useProject();
@@ -58,28 +59,14 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
 }
 
 export function ConflictsPage() {
-  const { api, stages, link } = useProject();
+  const { stages } = useProject();
   return (
-    <Page title="Conflicts" lead="You can decide the studies that you did not review yourself.">
+    <Page
+      title="Conflicts"
+      lead="You can decide the studies that you did not review, and your own where an administrator allows consensus."
+    >
       {stages.map(
-        ({ id, name, profileId }) =>
-          profileId && (
-            <Card key={id} title={name}>
-              <PagedList
-                load={(page) => api.get('/profiles/{profile}/conflicts', { profile: profileId }, page)}
-                empty="No votes are in conflict."
-              >
-                {(conflict) => (
-                  <>
-                    <span class="grow">{titleOf(conflict)}</span>
-                    <a class="button" href={link(conflict.own ? 'screen' : 'adjudicate', id, conflict.studyId)}>
-                      {conflict.own ? 'Revisit my vote' : 'Resolve'}
-                    </a>
-                  </>
-                )}
-              </PagedList>
-            </Card>
-          ),
+        (stage) => stage.profileId && <VoteConflicts key={stage.id} stage={stage} profile={stage.profileId} />,
       )}
       {stages.map((stage) => stage.formId && <Tasks key={stage.id} stage={stage} form={stage.formId} />)}
     </Page>
@@ -113,16 +100,23 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
   const { api, link } = useProject(),
     navigate = useNavigate(),
     page = useRead(['screening', stage.id, study], () => loadScreening(api, stage, study));
+  const [overruleReason, setOverruleReason] = useState('');
+  const { outcome, adjudication } = page.value?.state ?? {};
+  const inForce = outcome?.adjudicationId ? adjudication : undefined;
+  const overrules = outcome !== undefined && outcome.finalResult !== 'Conflict';
+
   async function adjudicate(decision: Decision) {
+    if (overrules && !overruleReason.trim()) throw new Error('Say why you overrule the result first.');
     await api.post(
       '/stages/{stage}/studies/{study}/adjudication',
       { stage: stage.id, study },
-      { ...decision, inputs: page.value?.state.outcome?.inputs ?? [] },
+      { ...decision, inputs: outcome?.inputs ?? [], ...(overrules && { overruleReason }) },
     );
-    navigate(link('conflicts'));
+    navigate(overrules ? link('studies', study) : link('conflicts'));
   }
+
   return (
-    <Page title="Resolve a conflict" lead={stage.name}>
+    <Page title={overrules ? 'Overrule a result' : 'Resolve a conflict'} lead={stage.name}>
       <Loaded from={page}>
         {({ record, profile, state }) => (
           <div class="columns reading">
@@ -135,7 +129,15 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
               </div>
             </div>
             <div class="stack">
-              <DecisionPanel profile={profile} earlier={state.adjudication} onDecide={adjudicate} />
+              {adjudication?.overruleReason && <Note>Overruled earlier: {adjudication.overruleReason}</Note>}
+              {overrules && (
+                <Card title={`The result is ${outcome.finalResult}`}>
+                  <Field label="Why do you overrule it?" hint="This is recorded. The votes are kept.">
+                    <textarea rows={2} onInput={(event) => setOverruleReason(event.currentTarget.value)} />
+                  </Field>
+                </Card>
+              )}
+              <DecisionPanel profile={profile} earlier={inForce} onDecide={adjudicate} />
             </div>
           </div>
         )}

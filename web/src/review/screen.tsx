@@ -1,5 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
+import { Button } from '../ui/controls';
 import { useLoad, useNavigate } from '../ui/hooks';
 import { Loaded, Page } from '../ui/layout';
 import { DecisionPanel, loadScreening, type Decision } from './decision';
@@ -27,6 +28,12 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     advance();
   }
 
+  async function withdraw(baseDecision: string) {
+    await api.post('/stages/{stage}/studies/{study}/decision/withdraw', ids, { baseDecision });
+    lastVotes.delete(stage.id);
+    navigate(link('studies', study));
+  }
+
   const skip = () => api.post('/stages/{stage}/studies/{study}/skip', ids).then(advance);
   return (
     <Page
@@ -50,6 +57,16 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
                 onDecide={vote}
                 onSkip={state.own ? undefined : skip}
               />
+              {state.own && (
+                <div>
+                  <Button
+                    confirm="Withdraw your vote? The study will need another."
+                    onClick={() => withdraw(state.own!.id)}
+                  >
+                    Withdraw my vote
+                  </Button>
+                </div>
+              )}
             </div>
           </div>
         )}

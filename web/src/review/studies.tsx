@@ -61,7 +61,10 @@ function StageState({ stage, study }: { stage: Schemas['StageView']; study: Sche
       {stage.profileId && (
         <p>
           {count(screening?.voteCount ?? 0, 'vote')}. {screening?.own && `Yours: ${screening.own.decision}.`}{' '}
-          {linkTo('screen', screening?.own ? 'Change' : 'Vote')}
+          {linkTo('screen', screening?.own ? 'Change' : 'Vote')}{' '}
+          {hasRole('admin') && (result === 'Included' || result === 'Excluded') && (
+            <a href={link('adjudicate', stage.id, study.id)}>Overrule</a>
+          )}
         </p>
       )}
       {stage.formId && (
