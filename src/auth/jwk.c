@@ -176,29 +176,29 @@ static EVP_PKEY *key_new(const json_t *member, enum evd_jwk_algorithm algorithm,
     abort();
 }
 
-static enum evd_jwk_reading refused(const char **ret_why, const char *why) {
+static enum evd_jwk_reading unusable(const char **ret_why, const char *why) {
     *ret_why = why;
-    return EVD_JWK_REFUSED;
+    return EVD_JWK_UNUSABLE;
 }
 
 enum evd_jwk_reading evd_jwk_init(const json_t *member, struct evd_jwk *ret_key, const char **ret_why) {
     struct evd_jwk key = {0};
     const json_t *id = json_object_get(member, "kid");
     struct evd_text id_text = evd_strict_json_text(id);
-    if (!json_is_object(member)) return refused(ret_why, "is not an object");
-    if (!json_is_string(json_object_get(member, "kty"))) return refused(ret_why, "has no \"kty\"");
-    if (is_private(member)) return refused(ret_why, "is a private key: remove it and rotate the key");
+    if (!json_is_object(member)) return unusable(ret_why, "is not an object");
+    if (!json_is_string(json_object_get(member, "kty"))) return unusable(ret_why, "has no \"kty\"");
+    if (is_private(member)) return EVD_JWK_PRIVATE;
     if (member_is(member, "kty", "oct")) return EVD_JWK_SKIPPED;
     if (!is_for_signatures(member)) return EVD_JWK_SKIPPED;
     if (!find_algorithm(member, &key.algorithm)) return EVD_JWK_SKIPPED;
     if (id != NULL && (id_text.size_bytes == 0 || id_text.size_bytes > EVD_JWK_ID_BYTES))
-        return refused(ret_why, "has a \"kid\" that is not a string of 1 to 255 bytes");
+        return unusable(ret_why, "has a \"kid\" that is not a string of 1 to 255 bytes");
     key.id_size_bytes = id_text.size_bytes;
     key.allows_pss = key.algorithm == EVD_JWK_RS256 && json_object_get(member, "alg") == NULL;
     if (id_text.size_bytes > 0) memcpy(key.id, id_text.bytes, id_text.size_bytes);
     key.key = key_new(member, key.algorithm, ret_why);
     ERR_clear_error();
-    if (key.key == NULL) return EVD_JWK_REFUSED;
+    if (key.key == NULL) return EVD_JWK_UNUSABLE;
     *ret_key = key;
     return EVD_JWK_TAKEN;
 }

@@ -22,9 +22,10 @@ struct evd_jwk {
 };
 
 enum evd_jwk_reading {
-    EVD_JWK_TAKEN,   /* *ret_key is set */
-    EVD_JWK_SKIPPED, /* of a kind, use or algorithm that signs no token here */
-    EVD_JWK_REFUSED, /* *ret_why says what is wrong with it: "is …", a static text */
+    EVD_JWK_TAKEN,    /* *ret_key is set */
+    EVD_JWK_SKIPPED,  /* of a kind, use or algorithm that signs no token here */
+    EVD_JWK_UNUSABLE, /* malformed or weak; *ret_why says how: "is …", a static text */
+    EVD_JWK_PRIVATE,
 };
 
 /** Read one member of `keys`. Borrows `member`. */

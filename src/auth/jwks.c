@@ -9,8 +9,10 @@ enum { MOST_DEPTH = 16, MOST_VALUES = 8192, ERROR_BYTES = 256 };
 
 struct evd_jwks {
     atomic_uint references;
-    size_t count, skipped;
+    size_t count;
+    struct evd_skipped_keys skipped;
     struct evd_jwk keys[EVD_JWKS_KEYS];
+    size_t numbers[EVD_JWKS_KEYS]; /* while reading: each key's position in the document, from 1 */
 };
 
 static bool failed(char ret_error[ERROR_BYTES], const char *what) {
@@ -18,29 +20,53 @@ static bool failed(char ret_error[ERROR_BYTES], const char *what) {
     return false;
 }
 
-static bool key_add(struct evd_jwks *jwks, const json_t *member, size_t place, char ret_error[ERROR_BYTES]) {
+static void skip_unusable(struct evd_jwks *jwks, size_t number, const char *why) {
+    jwks->skipped.count++;
+    if (jwks->skipped.problem[0] != '\0') return;
+    (void)snprintf(jwks->skipped.problem, sizeof jwks->skipped.problem, "Key %zu of the key set %s.", number, why);
+}
+
+static bool is_repeated(const struct evd_jwks *jwks, const struct evd_jwk *key) {
+    const struct evd_jwk *earlier = evd_jwks_find(jwks, (struct evd_text){key->id, key->id_size_bytes}, key->algorithm);
+    return earlier != NULL && earlier->algorithm == key->algorithm;
+}
+
+/* RFC 7517 §5: ignore what cannot be used. Rejecting the set would leave a running daemon with withdrawn keys. */
+static bool key_add(struct evd_jwks *jwks, const json_t *member, size_t number, char ret_error[ERROR_BYTES]) {
     const char *why = NULL;
-    struct evd_jwk *key = &jwks->keys[jwks->count];
-    switch (evd_jwk_init(member, key, &why)) {
-    case EVD_JWK_SKIPPED: jwks->skipped++; return true;
-    case EVD_JWK_REFUSED:
-        (void)snprintf(ret_error, ERROR_BYTES, "Key %zu of the key set %s.", place, why);
+    struct evd_jwk key;
+    switch (evd_jwk_init(member, &key, &why)) {
+    case EVD_JWK_SKIPPED: jwks->skipped.count++; return true;
+    case EVD_JWK_UNUSABLE: skip_unusable(jwks, number, why); return true;
+    case EVD_JWK_PRIVATE:
+        (void)snprintf(ret_error, ERROR_BYTES, "Key %zu of the key set is a private key: remove it and rotate the key.",
+                       number);
         return false;
     case EVD_JWK_TAKEN: break;
     }
-    struct evd_text id = {key->id, key->id_size_bytes};
-    bool twice = id.size_bytes > 0 && evd_jwks_find(jwks, id) != NULL;
-    jwks->count++; /* the set owns it from here on, whatever happens */
-    if (!twice) return true;
-    (void)snprintf(ret_error, ERROR_BYTES, "Key %zu of the key set has the \"kid\" of an earlier key.", place);
-    return false;
+    if (is_repeated(jwks, &key)) {
+        evd_jwk_done(&key);
+        skip_unusable(jwks, number, "has the \"kid\" and algorithm of an earlier key");
+        return true;
+    }
+    jwks->numbers[jwks->count] = number;
+    jwks->keys[jwks->count++] = key;
+    return true;
 }
 
-/* A key that no token could name would be there to no effect, and somebody would wonder why. */
-static bool all_can_be_named(const struct evd_jwks *jwks) {
-    for (size_t i = 0; i < jwks->count; i++)
-        if (jwks->count > 1 && jwks->keys[i].id_size_bytes == 0) return false;
-    return true;
+/* Among several keys, no token can select one that has no `kid`. */
+static void skip_unnamed(struct evd_jwks *jwks) {
+    size_t count = jwks->count;
+    if (count == 1) return;
+    jwks->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (jwks->keys[i].id_size_bytes > 0) {
+            jwks->keys[jwks->count++] = jwks->keys[i];
+            continue;
+        }
+        evd_jwk_done(&jwks->keys[i]);
+        skip_unusable(jwks, jwks->numbers[i], "has no \"kid\", and is not the only key");
+    }
 }
 
 static bool keys_read(struct evd_jwks *jwks, const json_t *set, char ret_error[ERROR_BYTES]) {
@@ -49,11 +75,13 @@ static bool keys_read(struct evd_jwks *jwks, const json_t *set, char ret_error[E
     if (json_array_size(keys) > EVD_JWKS_KEYS) return failed(ret_error, "The key set has more than 64 keys.");
     for (size_t i = 0; i < json_array_size(keys); i++)
         if (!key_add(jwks, json_array_get(keys, i), i + 1, ret_error)) return false;
-    if (jwks->count == 0)
-        return failed(ret_error, "The key set has no key that verifies RS256, PS256, ES256 or EdDSA signatures.");
-    if (!all_can_be_named(jwks))
-        return failed(ret_error, "The key set has several keys, and one of them has no \"kid\".");
-    return true;
+    skip_unnamed(jwks);
+    assert(jwks->count + jwks->skipped.count == json_array_size(keys));
+    if (jwks->count > 0) return true;
+    (void)snprintf(ret_error, ERROR_BYTES,
+                   "The key set has no key that verifies RS256, PS256, ES256 or EdDSA signatures.%s%s",
+                   jwks->skipped.problem[0] == '\0' ? "" : " ", jwks->skipped.problem);
+    return false;
 }
 
 struct evd_jwks *evd_jwks_new(struct evd_text json, char ret_error[ERROR_BYTES]) {
@@ -98,16 +126,19 @@ size_t evd_jwks_count(const struct evd_jwks *jwks) {
     return jwks->count;
 }
 
-size_t evd_jwks_skipped(const struct evd_jwks *jwks) {
+struct evd_skipped_keys evd_jwks_skipped(const struct evd_jwks *jwks) {
     return jwks->skipped;
 }
 
-const struct evd_jwk *evd_jwks_find(const struct evd_jwks *jwks, struct evd_text id) {
+const struct evd_jwk *evd_jwks_find(const struct evd_jwks *jwks, struct evd_text id, enum evd_jwk_algorithm algorithm) {
+    const struct evd_jwk *found = NULL;
     for (size_t i = 0; i < jwks->count; i++) {
-        struct evd_text other = {jwks->keys[i].id, jwks->keys[i].id_size_bytes};
-        if (other.size_bytes > 0 && evd_text_equal(other, id)) return &jwks->keys[i];
+        const struct evd_jwk *key = &jwks->keys[i];
+        if (key->id_size_bytes == 0 || !evd_text_equal((struct evd_text){key->id, key->id_size_bytes}, id)) continue;
+        if (key->algorithm == algorithm) return key;
+        if (found == NULL || key->allows_pss) found = key;
     }
-    return NULL;
+    return found;
 }
 
 const struct evd_jwk *evd_jwks_only(const struct evd_jwks *jwks) {

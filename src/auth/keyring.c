@@ -116,6 +116,13 @@ size_t evd_keyring_count(struct evd_keyring *keyring) {
     return count;
 }
 
+struct evd_skipped_keys evd_keyring_skipped(struct evd_keyring *keyring) {
+    struct evd_jwks *jwks = jwks_of(keyring);
+    struct evd_skipped_keys skipped = jwks == NULL ? (struct evd_skipped_keys){0} : evd_jwks_skipped(jwks);
+    evd_jwks_unref(jwks);
+    return skipped;
+}
+
 bool evd_keyring_recall(struct evd_keyring *keyring, struct evd_text token, int64_t now_ms,
                         struct evd_identity *ret_identity) {
     struct evd_sha256 digest = evd_sha256_of(token.bytes, token.size_bytes);

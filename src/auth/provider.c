@@ -107,7 +107,10 @@ static bool download(struct evd_provider *provider) {
     (void)curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, on_progress);
     (void)curl_easy_setopt(curl, CURLOPT_XFERINFODATA, provider);
     if (is_loopback(provider->url)) (void)curl_easy_setopt(curl, CURLOPT_NOPROXY, "*");
-    if (provider->options.ca_file[0] != '\0') (void)curl_easy_setopt(curl, CURLOPT_CAINFO, provider->options.ca_file);
+    if (provider->options.ca_file[0] != '\0') {
+        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, provider->options.ca_file);
+        (void)curl_easy_setopt(curl, CURLOPT_CAPATH, NULL); /* or the system's directory is trusted too */
+    }
     CURLcode code = curl_easy_perform(curl);
     (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
     curl_easy_cleanup(curl);

@@ -87,11 +87,12 @@ static bool find_algorithm(struct evd_text name, enum evd_jwk_algorithm *ret_alg
 static enum evd_token_refusal header_judge(const json_t *header, const struct evd_jwks *jwks, struct evd_jwk *ret_key) {
     enum evd_jwk_algorithm algorithm;
     const json_t *id = json_object_get(header, "kid");
-    const struct evd_jwk *key = id == NULL ? evd_jwks_only(jwks) : evd_jwks_find(jwks, evd_strict_json_text(id));
     if (json_object_get(header, "crit") != NULL) return EVD_TOKEN_CRITICAL;
     if (!is_our_type(json_object_get(header, "typ"))) return EVD_TOKEN_TYPE;
     if (!find_algorithm(evd_strict_json_text(json_object_get(header, "alg")), &algorithm)) return EVD_TOKEN_ALGORITHM;
     if (id != NULL && !json_is_string(id)) return EVD_TOKEN_KEY_ID;
+    const struct evd_jwk *key =
+        id == NULL ? evd_jwks_only(jwks) : evd_jwks_find(jwks, evd_strict_json_text(id), algorithm);
     if (key == NULL) return id == NULL ? EVD_TOKEN_KEY_UNNAMED : EVD_TOKEN_KEY_UNKNOWN;
     if (algorithm != key->algorithm && !(algorithm == EVD_JWK_PS256 && key->allows_pss)) return EVD_TOKEN_KEY_ALGORITHM;
     *ret_key = *key;

@@ -170,7 +170,10 @@ static void set_target(struct exchange *exchange) {
     SET(exchange, CURLOPT_PROTOCOLS_STR, "http,https");
     SET(exchange, CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
     if (wire->socket != NULL) SET(exchange, CURLOPT_UNIX_SOCKET_PATH, wire->socket);
-    if (wire->ca_file != NULL) SET(exchange, CURLOPT_CAINFO, wire->ca_file);
+    if (wire->ca_file != NULL) {
+        SET(exchange, CURLOPT_CAINFO, wire->ca_file);
+        SET(exchange, CURLOPT_CAPATH, NULL); /* or the system's directory is trusted too */
+    }
     /* A proxy of plain http would read the token; one of https only passes bytes on. */
     if (strncmp(wire->url, "http:", 5) == 0) SET(exchange, CURLOPT_PROXY, "");
 }

@@ -239,6 +239,7 @@ static void log_start(struct evd_daemon *daemon) {
         EVD_LOG_FIELD_TEXT("control", evd_config_text(daemon->config, EVD_CONFIG_CONTROL)),
     };
     if (evd_keyring_count(daemon->keyring) == 0) evd_log_event(daemon->log, EVD_LOG_WARN, "no-token-keys", &keyless, 1);
+    if (daemon->provider == NULL && evd_keyring_skipped(daemon->keyring).count > 0) evd_daemon_log_keys(daemon);
     evd_log_event(daemon->log, EVD_LOG_INFO, "listening", fields, sizeof fields / sizeof *fields);
 }
 

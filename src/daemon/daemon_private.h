@@ -120,6 +120,9 @@ size_t evd_daemon_steps_in_hand(const struct evd_daemon *daemon);
 
 /* daemon_provider.c */
 
+/** Log how many keys are in use and how many were skipped. */
+void evd_daemon_log_keys(const struct evd_daemon *daemon);
+
 /** Start following the identity provider's keys, if configured. False, with a message, when there are none. */
 bool evd_daemon_open_provider(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 

@@ -27,8 +27,7 @@ static void load_keys(struct evd_daemon *daemon) {
         log_sentence(daemon, EVD_LOG_ERROR, "keys-refused", evd_text_from(error));
         return;
     }
-    struct evd_log_field field = EVD_LOG_FIELD_U64("keys", evd_keyring_count(daemon->keyring));
-    evd_log_event(daemon->log, EVD_LOG_INFO, "keys-loaded", &field, 1);
+    evd_daemon_log_keys(daemon);
 }
 
 void evd_daemon_watch_keys(struct evd_daemon *daemon) {

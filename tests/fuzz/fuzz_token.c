@@ -134,7 +134,7 @@ static void try_key_set(struct evd_text input) {
         listed++;
     }
     EXPECT(evd_jwks_count(set) >= 1 && listed <= EVD_JWKS_KEYS);
-    EXPECT(evd_jwks_count(set) + evd_jwks_skipped(set) == listed);
+    EXPECT(evd_jwks_count(set) + evd_jwks_skipped(set).count == listed);
     for (size_t good = 0; good < GOOD; good++)
         (void)verify(set, evd_text_from(token_good[good]), &identity);
     json_decref(json);

@@ -1,19 +1,21 @@
 // Token keys from an identity provider: a small one on loopback, whose keys and failures the tests control.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { constants, generateKeyPairSync, sign } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as http from 'node:http';
 import * as https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { promisify } from 'node:util';
 import { until } from './locks/cluster.js';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { metric } from './support/locks.js';
+import { trustedBySystem, withoutNamespaces } from './support/trust.js';
 
 const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const jwks = (...keys: object[]) => JSON.stringify({ keys: keys.map(key => ({ ...publicKey.export({ format: 'jwk' }), ...key })) });
@@ -27,10 +29,10 @@ async function startProvider(context: TestContext, tls?: https.ServerOptions) {
   server.on('request', (request: http.IncomingMessage, response: http.ServerResponse) => {
     const discovers = request.url === '/.well-known/openid-configuration';
     if (!discovers) provider.fetches++;
-    response.writeHead(provider.status).end(discovers ? JSON.stringify({ issuer, jwks_uri: provider.keysUrl }) : provider.keys);
+    response.writeHead(provider.status, { 'Content-Type': 'application/json' }).end(discovers ? JSON.stringify({ issuer, jwks_uri: provider.keysUrl }) : provider.keys);
   });
-  async function start(options: Record<string, string> = {}) {
-    const daemon = await Daemon.start({ 'token-jwks': 'discover', 'token-issuer': issuer, ...options }), caller = new Caller(daemon);
+  async function start(options: Record<string, string> = {}, programs?: string) {
+    const daemon = await Daemon.start({ 'token-jwks': 'discover', 'token-issuer': issuer, ...options }, {}, programs), caller = new Caller(daemon);
     context.after(() => daemon.done());
     function me(kid: string, claims: object = {}, alg = 'RS256', signedAs = alg) {
       const signed = [{ alg, kid }, { iss: issuer, aud: 'evidenced-test', sub: 'ada', exp: 2 ** 33, ...claims }]
@@ -73,11 +75,38 @@ test('keys are refreshed periodically, and the last good ones survive bad respon
   assert.ok(await metric([daemon], 'evidenced_key_refresh_failures_total') > 0);
 });
 
-test('a first start names what is wrong with the provider', async context => {
+test('unusable keys are skipped and counted, and one kid can have two algorithms', async context => {
+  const provider = await startProvider(context), weak = { kid: 'weak', n: generateKeyPairSync('rsa', { modulusLength: 1024 }).publicKey.export({ format: 'jwk' }).n };
+  provider.keys = jwks(weak, { kid: 'a' });
+  const { daemon, me } = await provider.start();
+  assert.equal((await me('a')).status, 200);
+  provider.keys = jwks({ kid: 'b', alg: 'RS256' }, weak, { kid: 'b', alg: 'PS256' }, { kid: 'b', alg: 'RS512' });
+  const [logged, reply] = await Promise.all([daemon.logged('keys-loaded'), me('b')]);
+  assert.deepEqual([reply.status, (await me('b', {}, 'PS256')).status, (await me('a')).status, (await me('weak')).status], [200, 200, 401, 401]);
+  assert.deepEqual([logged['keys'], logged['skipped'], logged['message']], [2, 2, 'Key 2 of the key set is an RSA key of fewer than 2048 bits.']);
+});
+
+async function startSecureProvider(context: TestContext) {
   const directory = mkdtempSync(join(tmpdir(), 'evidenced-provider-')), pem = join(directory, 'cert'), key = join(directory, 'key');
   context.after(() => rmSync(directory, { recursive: true }));
   execFileSync('openssl', ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-subj', '/CN=login', '-addext', 'subjectAltName=IP:127.0.0.1', '-out', pem, '-keyout', key], { stdio: 'ignore' });
-  const provider = await startProvider(context, { cert: readFileSync(pem), key: readFileSync(key) }), trusted = { 'token-ca-file': pem, store: 'embedded' };
+  return { pem, provider: await startProvider(context, { cert: readFileSync(pem), key: readFileSync(key) }) };
+}
+
+test("token-ca-file and --ca-file replace the system's certificates", { skip: withoutNamespaces }, async context => {
+  const { pem, provider } = await startSecureProvider(context), { programs, otherAuthority } = trustedBySystem(context, pem);
+  assert.equal((await (await provider.start({ store: 'embedded' }, programs)).me('a')).status, 200);
+  await assert.rejects(provider.start({ store: 'embedded', 'token-ca-file': otherAuthority }, programs), /certificate/);
+
+  writeFileSync(`${pem}.token`, 'a.b.c', { mode: 0o600 });
+  const list = (...flags: string[]) => promisify(execFile)(join(programs, 'evidencectl'), ['project', 'list', '--server', provider.issuer, '--token-file', `${pem}.token`, ...flags]);
+  provider.keys = '{"items":[]}';
+  await list();
+  await assert.rejects(list('--ca-file', otherAuthority), /cannot be trusted/);
+});
+
+test('a first start names what is wrong with the provider', async context => {
+  const { pem, provider } = await startSecureProvider(context), trusted = { 'token-ca-file': pem, store: 'embedded' };
   assert.equal((await (await provider.start(trusted)).me('a')).status, 200);
   await assert.rejects(provider.start({ store: 'embedded' }), /certificate/);
   await assert.rejects(provider.start({ ...trusted, 'token-issuer': provider.issuer.slice(0, -1) }), /token-issuer must equal/);

@@ -33,6 +33,7 @@ bool evd_keyring_has_changed(struct evd_keyring *keyring, const char *path);
 
 /** Keys in use, 0 without a key set. */
 size_t evd_keyring_count(struct evd_keyring *keyring);
+struct evd_skipped_keys evd_keyring_skipped(struct evd_keyring *keyring);
 
 /** Was this token verified a moment ago? Cheap. */
 bool evd_keyring_recall(struct evd_keyring *keyring, struct evd_text token, int64_t now_ms,

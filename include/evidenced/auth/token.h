@@ -82,21 +82,26 @@ enum evd_token_refusal {
 /** The sentence of a refusal, as listed above; static. NO_MEMORY is the machine's failure (503), not the token's. */
 const char *evd_token_refusal_text(enum evd_token_refusal refusal);
 
+struct evd_skipped_keys {
+    size_t count;
+    char problem[128]; /* a sentence about the first defective key; empty if all were merely for other purposes */
+};
+
 /**
  * Parse a JWKS.
  *
- * Skipped and counted: symmetric keys, keys of other types, curves and algorithms, keys whose `use` or `key_ops` are
- * for something else. A failure, with a sentence in ret_error (256 bytes): a private key anywhere (it has leaked), a
- * key of ours that is malformed, weak or off its curve, two keys with one `kid`, a key without `kid` beside others, no
- * key left, more than EVD_JWKS_BYTES or EVD_JWKS_KEYS. Leading zero bytes of an RSA modulus are tolerated.
+ * Skipped and counted: keys of other types, curves, algorithms and uses; keys that are malformed, weak or off their
+ * curve; a repeated `kid` and algorithm; a key without `kid` beside others. A failure, with a sentence in ret_error
+ * (256 bytes): a private key anywhere (it has leaked), no key left, more than EVD_JWKS_BYTES or EVD_JWKS_KEYS. Leading
+ * zero bytes of an RSA modulus are tolerated.
  *
  * Immutable afterwards, shared by reference; the caller owns the first one.
  */
 struct evd_jwks *evd_jwks_new(struct evd_text json, char ret_error[256]);
 struct evd_jwks *evd_jwks_ref(struct evd_jwks *jwks);
-void evd_jwks_unref(struct evd_jwks *jwks);           /* NULL is fine */
-size_t evd_jwks_count(const struct evd_jwks *jwks);   /* keys in use */
-size_t evd_jwks_skipped(const struct evd_jwks *jwks); /* keys left out */
+void evd_jwks_unref(struct evd_jwks *jwks);         /* NULL is fine */
+size_t evd_jwks_count(const struct evd_jwks *jwks); /* keys in use */
+struct evd_skipped_keys evd_jwks_skipped(const struct evd_jwks *jwks);
 
 /**
  * Check a compact JWS at now_ms (wall clock). True and *ret_identity, or false and *ret_refusal, the first that holds

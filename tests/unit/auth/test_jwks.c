@@ -57,8 +57,11 @@ static const struct row rows[] = {
     {"7", 0, 0, "Key 1 of the key set is not an object"},
     {"{}", 0, 0, "has no \"kty\""},
     {"{\"kty\":[\"RSA\"]}", 0, 0, "has no \"kty\""},
-    {ED "," ED, 0, 0, "Key 2 of the key set has the \"kid\" of an earlier key"},
-    {ED ",{" EC_REST, 0, 0, "one of them has no \"kid\""},
+    {ED "," ED, 1, 1, NULL},
+    {ED ",{" EC_REST, 1, 1, NULL},
+    {"{" EC_REST "," ED, 1, 1, NULL},
+    {"{" ED_REST ",{" EC_REST, 0, 0, "Key 1 of the key set has no \"kid\""},
+    {"{\"kid\":\"r\",\"alg\":\"RS256\"," RSA_REST ",{\"kid\":\"r\",\"alg\":\"PS256\"," RSA_REST, 2, 0, NULL},
     {"{\"kid\":1," ED_REST, 0, 0, "\"kid\" that is not a string"},
     {"{\"kid\":\"\"," ED_REST, 0, 0, "\"kid\" that is not a string"},
     {"{\"kid\":\"a\",\"kid\":\"b\"," ED_REST, 0, 0, "has a duplicate member"},
@@ -104,7 +107,7 @@ static void check_set(const char *what, struct evd_text json, const struct row *
     ck_assert_msg(jwks != NULL, "%s: %s", what, error);
     ck_assert_str_eq(error, "untouched");
     ck_assert_uint_eq(evd_jwks_count(jwks), row->count);
-    ck_assert_uint_eq(evd_jwks_skipped(jwks), row->skipped);
+    ck_assert_uint_eq(evd_jwks_skipped(jwks).count, row->skipped);
     evd_jwks_unref(jwks);
 }
 
@@ -113,6 +116,21 @@ START_TEST(each_key_is_taken_left_out_or_refused_by_what_it_says_of_itself) {
         char json[8192];
         (void)snprintf(json, sizeof json, "{\"keys\":[%s]}", rows[i].keys);
         check_set(rows[i].keys, evd_text_from(json), &rows[i]);
+    }
+}
+END_TEST
+
+START_TEST(a_defective_key_is_skipped_beside_a_good_one) {
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char json[8192], error[256];
+        if (rows[i].error == NULL || strstr(rows[i].error, "private") != NULL) continue;
+        if (strstr(rows[i].error, "duplicate") != NULL || strstr(rows[i].error, "no key that") != NULL) continue;
+        (void)snprintf(json, sizeof json, "{\"keys\":[%s," ED "]}", rows[i].keys);
+        struct evd_jwks *jwks = evd_jwks_new(evd_text_from(json), error);
+        ck_assert_msg(jwks != NULL, "%s: %s", rows[i].keys, error);
+        ck_assert_uint_eq(evd_jwks_count(jwks), 1);
+        ck_assert_ptr_nonnull(strstr(evd_jwks_skipped(jwks).problem, rows[i].error));
+        evd_jwks_unref(jwks);
     }
 }
 END_TEST
@@ -199,5 +217,5 @@ START_TEST(an_error_never_quotes_the_key) {
 END_TEST
 
 EVD_TEST_MAIN("http: key sets", each_key_is_taken_left_out_or_refused_by_what_it_says_of_itself,
-              what_is_no_key_set_is_refused, a_key_set_has_bounds, an_rsa_key_has_2048_to_8192_bits,
-              a_key_id_has_at_most_255_bytes, an_error_never_quotes_the_key)
+              a_defective_key_is_skipped_beside_a_good_one, what_is_no_key_set_is_refused, a_key_set_has_bounds,
+              an_rsa_key_has_2048_to_8192_bits, a_key_id_has_at_most_255_bytes, an_error_never_quotes_the_key)
