@@ -172,7 +172,7 @@ static void settle_derive(struct evd_call *call) {
     }
     if (stored->attempts != mail->intent->attempts) return; /* another daemon took the lease over */
     struct evd_intent *intent = EVD_CHANGE(call, intent, stored);
-    if (intent->attempts < EVD_MAIL_ATTEMPTS) {
+    if (mail->result == EVD_MAIL_FAILED && intent->attempts < EVD_MAIL_ATTEMPTS) {
         intent->due_at = call->now_ms + ((int64_t)EVD_MAIL_FIRST_RETRY_MS << (intent->attempts - 1));
     } else {
         mail->result = EVD_MAIL_ABANDONED;

@@ -102,12 +102,21 @@ static bool run_call(struct evd_mailer *mailer, struct evd_call *call) {
     return call->outcome.code == EVD_OK;
 }
 
+/* A 5xx reply is final (RFC 5321 §4.2.1). One about TLS or the login is not: the operator can fix the options. */
+static enum evd_mail_result result_of(CURLcode code, long status) {
+    enum { PERMANENT_CLASS = 5, AUTHENTICATION_REQUIRED = 530 };
+    if (code == CURLE_OK) return EVD_MAIL_SENT;
+    if (code == CURLE_LOGIN_DENIED || code == CURLE_USE_SSL_FAILED || status == AUTHENTICATION_REQUIRED)
+        return EVD_MAIL_FAILED;
+    return status / 100 == PERMANENT_CLASS ? EVD_MAIL_ABANDONED : EVD_MAIL_FAILED;
+}
+
 static void deliver(struct evd_mailer *mailer, struct evd_mail *mail, struct evd_arena *arena) {
     struct evd_call settle = {.command = &evd_settle_mail, .arena = arena, .request = mail};
     CURLcode code = send_mail(mailer, mail);
     long status = 0;
     (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
-    mail->result = code == CURLE_OK ? EVD_MAIL_SENT : EVD_MAIL_FAILED;
+    mail->result = result_of(code, status);
     (void)run_call(mailer, &settle); /* if this fails, the lease expires and the mail is sent again */
     evd_arena_done(&settle.attempt_arena);
     mailer->options.attempted(mailer->options.self, mail, curl_easy_strerror(code), status);
@@ -159,6 +168,8 @@ static bool configure(struct evd_mailer *mailer) {
     for (size_t i = 0; i < sizeof strings / sizeof *strings; i++)
         if (strings[i].value[0] != '\0' && curl_easy_setopt(curl, strings[i].option, strings[i].value) != CURLE_OK)
             return false;
+    /* Otherwise the system's directory is trusted too. */
+    if (options->ca_file[0] != '\0') (void)curl_easy_setopt(curl, CURLOPT_CAPATH, NULL);
     (void)curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L); /* closing an idle connection could delay shutdown */

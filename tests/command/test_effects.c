@@ -228,6 +228,15 @@ START_TEST(failing_mail_backs_off_is_abandoned_and_then_expires) {
 }
 END_TEST
 
+START_TEST(rejected_mail_is_not_retried) {
+    begin();
+    queue_mail();
+    ck_assert_int_eq(settle(lease_after(0), EVD_MAIL_ABANDONED), EVD_MAIL_ABANDONED);
+    ck_assert_int_eq(lease_after(DAY_MS).attempts, 0);
+    end();
+}
+END_TEST
+
 START_TEST(queued_mail_is_dropped_after_opting_out_or_leaving_the_project) {
     begin();
     queue_mail();
@@ -494,7 +503,7 @@ EVD_TEST_MAIN("commands: effects", with_the_fold_off_nothing_is_pending_and_prog
               a_fan_out_survives_restarts_and_a_second_dispatcher,
               only_an_operation_still_running_at_its_limit_is_reported_as_stalled,
               an_expired_mail_lease_is_taken_over_and_sent_mail_is_not_repeated,
-              failing_mail_backs_off_is_abandoned_and_then_expires,
+              failing_mail_backs_off_is_abandoned_and_then_expires, rejected_mail_is_not_retried,
               queued_mail_is_dropped_after_opting_out_or_leaving_the_project,
               progress_is_exact_through_racing_folds_and_a_recount_repairs_damage,
               an_import_notifies_its_requester_once, the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { chart, manifests, wrong, type Thing } from './support/kubernetes.js';
-import { documents, programs, run, text, tool, without } from './support/tools.js';
+import { documents, output, programs, run, text, tool, without } from './support/tools.js';
 
 const skip = without(tool('kubectl')) || without(tool('helm'));
 const stores = ['embedded', 'mongodb'] as const;
@@ -109,6 +109,27 @@ test('with discovery, the chart lets pods reach the provider', { skip }, () => {
   assert.deepEqual(wrong(things), []);
   assert.equal(of(things, 'ConfigMap').data!['EVIDENCED_TOKEN_JWKS'], 'discover');
   assert.deepEqual(of(things, 'NetworkPolicy').spec.egress[0].ports[0], { port: 443 });
+});
+
+test('with mail, the chart and the manifests open its port and mount its password', { skip }, (t) => {
+  const copy = mkdtempSync(join(tmpdir(), 'evidenced-manifests-'));
+  t.after(() => rmSync(copy, { recursive: true }));
+  cpSync('deploy/kubernetes', copy, { recursive: true });
+  const mail = 'options={"smtp-server":"mail.example.org:587","smtp-from":"reviews@example.org","smtp-user":"reviews"}';
+  for (const store of stores) {
+    const file = join(copy, store, 'kustomization.yaml');
+    writeFileSync(file, text(file).replace('# components', 'components'));
+    const things = documents(output(tool('kubectl'), ['kustomize', join(copy, store)])) as Thing[];
+    assert.deepEqual(wrong(things), []);
+    assert.deepEqual(plain(store === 'embedded' ? chart(mail) : chart(uri(), mail)), plain(things), store);
+    assert.deepEqual(of(things, 'NetworkPolicy').spec.egress.at(-1).ports[0], { port: 587 });
+    const { containers: [{ volumeMounts }], volumes } = workload(things).spec.template.spec;
+    assert.equal(of(things, 'ConfigMap').data!['EVIDENCED_SMTP_PASSWORD_FILE'], `${volumeMounts.at(-1).mountPath}/password`);
+    assert.equal(volumes.at(-1).secret.secretName, 'evidenced-smtp');
+  }
+  const relay = chart('options={"smtp-server":"[2001:db8::1]:25","smtp-from":"reviews@example.org"}');
+  assert.deepEqual(of(relay, 'NetworkPolicy').spec.egress[0].ports[0], { port: 25 });
+  assert.doesNotMatch(JSON.stringify(relay), /evidenced-smtp/);
 });
 
 test('the image asked for is of this version', { skip }, () => {

@@ -11,6 +11,7 @@ import { Daemon } from './support/daemon.js';
 import { metric } from './support/locks.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
+import { trustedBySystem, withoutNamespaces } from './support/trust.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'evidenced-mail-'));
 const cert = join(directory, 'cert'), key = join(directory, 'key'), password = join(directory, 'password');
@@ -33,8 +34,8 @@ function withClaims(daemon: Daemon, token: string, claims: object): string {
   return `${signed}.${sign(null, Buffer.from(signed), { key: createPrivateKey({ key: jwk, format: 'jwk' }), dsaEncoding: 'ieee-p1363' }).toString('base64url')}`;
 }
 
-async function setUp(context: TestContext, options: Record<string, string>, name?: string) {
-  const daemon = await Daemon.start(options);
+async function setUp(context: TestContext, options: Record<string, string>, name?: string, programs?: string) {
+  const daemon = await Daemon.start(options, {}, programs);
   context.after(() => daemon.done());
   const review = await Review.create(daemon, name), ada = await review.member('reviewer'), { stage } = await review.addForm();
   await review.addStudies([{ title: 'A study' }]);
@@ -70,6 +71,30 @@ test('nothing is sent to a server whose certificate is not trusted', async conte
   await body(prefer({ email: 'ada@example.org' }));
   const [logged] = await Promise.all([daemon.logged('mail-failed'), openBatch()]);
   assert.match(JSON.stringify(logged), /certificate/);
+});
+
+test('a permanent refusal is not retried; a temporary one and a refused login are', async context => {
+  const trusted = { ...smtp, 'smtp-ca-file': cert };
+  const { daemon, prefer, openBatch } = await setUp(context, trusted);
+  await body(prefer({ email: '550@example.org' }));
+  const [abandoned] = await Promise.all([daemon.logged('mail-abandoned'), openBatch()]);
+  assert.deepEqual([abandoned['attempt'], abandoned['smtp_status']], [1, 550]);
+  for (const [email, user, status] of [['450@example.org', 'sender', 450], ['ada@example.org', 'stranger', 535]] as const) {
+    const other = await setUp(context, { ...trusted, 'smtp-user': user });
+    await body(other.prefer({ email }));
+    assert.equal((await Promise.all([other.daemon.logged('mail-failed'), other.openBatch()]))[0]['smtp_status'], status);
+  }
+});
+
+test("smtp-ca-file replaces the system's certificates", { skip: withoutNamespaces }, async context => {
+  const { programs, otherAuthority } = trustedBySystem(context, cert);
+  for (const [options, event] of [[{}, 'mail-sent'], [{ 'smtp-ca-file': otherAuthority }, 'mail-failed']] as const) {
+    const { daemon, prefer, openBatch } = await setUp(context, { ...smtp, ...options }, undefined, programs);
+    await body(prefer({ email: 'ada@example.org' }));
+    const [logged] = await Promise.all([daemon.logged(event), openBatch()]);
+    if (event === 'mail-sent') assert.deepEqual((await received()).to, ['ada@example.org']);
+    else assert.match(String(logged['error']), /certificate/);
+  }
 });
 
 test('mail is off unless configured, and unusable options stop the daemon', async context => {

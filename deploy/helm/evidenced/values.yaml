@@ -28,6 +28,12 @@ trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, "fc00::/7"]
 #   allowed-origins: https://review.example.org
 options: {}
 
+# Mail is set in `options`: smtp-server (whose port the network policy opens), smtp-from and smtp-user.
+# This secret holds that user's `password`.
+#   kubectl create secret generic evidenced-smtp --from-file=password
+smtp:
+  secret: evidenced-smtp
+
 # The embedded store's volume. storageClass empty: the cluster's default.
 storage:
   size: 20Gi
@@ -53,7 +59,7 @@ service:
   type: ClusterIP
   port: 80
 
-# Clients reach the API, the namespace of the monitoring the metrics; the daemon calls nobody but the database.
+# Clients reach the API, the namespace of the monitoring the metrics; the daemon calls only the servers set above.
 networkPolicy:
   enabled: true
   monitoringNamespace: monitoring

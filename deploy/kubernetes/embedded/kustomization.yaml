@@ -7,3 +7,4 @@ resources:
   - service.yaml
   - statefulset.yaml
   - networkpolicy.yaml
+# components: [../mail]

@@ -10,3 +10,4 @@ resources:
   - deployment.yaml
   - poddisruptionbudget.yaml
   - networkpolicy.yaml
+# components: [../mail]

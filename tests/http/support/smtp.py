@@ -10,6 +10,13 @@ from aiosmtpd.smtp import SMTP, AuthResult
 
 
 class Printer:
+    async def handle_RCPT(self, _server, _session, envelope, address, _options):
+        """An address such as 550@example.org is refused with that status."""
+        if address[:3].isdigit():
+            return f"{address[:3]} Refused"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
     async def handle_DATA(self, _server, _session, envelope):
         message = email.message_from_bytes(envelope.content, policy=email.policy.strict)
         print(json.dumps({"to": envelope.rcpt_tos, "headers": dict(message), "text": message.get_content()}), flush=True)

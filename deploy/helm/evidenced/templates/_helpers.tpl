@@ -19,3 +19,8 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- end -}}
+
+{{/* Not empty if the mail password comes from smtp.secret. */}}
+{{- define "evidenced.mountsSmtpSecret" -}}
+{{- if and (index .Values.options "smtp-user") (not (index .Values.options "smtp-password-file")) }}true{{ end }}
+{{- end -}}

@@ -112,6 +112,11 @@ spec:
           mountPath: /etc/evidenced/locks
           readOnly: true
         {{- end }}
+        {{- if include "evidenced.mountsSmtpSecret" . }}
+        - name: smtp
+          mountPath: /etc/evidenced/smtp
+          readOnly: true
+        {{- end }}
   volumes:
     {{- if .Values.locks.enabled }}
     - name: locks
@@ -134,6 +139,12 @@ spec:
     - name: mongodb
       secret:
         secretName: {{ .Values.mongodb.secret }}
+        defaultMode: 0440
+    {{- end }}
+    {{- if include "evidenced.mountsSmtpSecret" . }}
+    - name: smtp
+      secret:
+        secretName: {{ .Values.smtp.secret }}
         defaultMode: 0440
     {{- end }}
 {{- end -}}

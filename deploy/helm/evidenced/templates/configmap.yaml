@@ -16,6 +16,9 @@ data:
   EVIDENCED_STORE: {{ .Values.mongodb.uri | quote }}
   EVIDENCED_STORE_PASSWORD_FILE: /etc/evidenced/mongodb/password
   {{- end }}
+  {{- if include "evidenced.mountsSmtpSecret" . }}
+  EVIDENCED_SMTP_PASSWORD_FILE: /etc/evidenced/smtp/password
+  {{- end }}
   {{- range $name, $value := .Values.options }}
   EVIDENCED_{{ $name | upper | replace "-" "_" }}: {{ kindIs "string" $value | ternary $value (int64 $value) | quote }}
   {{- end }}

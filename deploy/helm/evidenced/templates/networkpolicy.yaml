@@ -21,8 +21,10 @@ spec:
               kubernetes.io/metadata.name: {{ .Values.networkPolicy.monitoringNamespace }}
       ports:
         - port: admin
-  {{- if or .Values.mongodb.uri .Values.tokens.jwks }}
+  {{- $smtpServer := index .Values.options "smtp-server" }}
+  {{- if or .Values.mongodb.uri .Values.tokens.jwks $smtpServer }}
   egress:
+    {{- if or .Values.mongodb.uri .Values.tokens.jwks }}
     - ports:
         {{- if .Values.mongodb.uri }}
         - port: {{ .Values.mongodb.port }}
@@ -34,6 +36,15 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
+    {{- end }}
+    {{- with $smtpServer }}
+    - ports:
+        - port: {{ regexFind "[0-9]+$" (regexFind ":[0-9]+$" .) | required "options.smtp-server must be HOST:PORT" }}
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    {{- end }}
   {{- else }}
   egress: []
   {{- end }}
