@@ -16,6 +16,7 @@ DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deplo
 install: programs manual console-if-possible install-docs
 	install -d $(DESTDIR)$(PREFIX)/bin $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
 	install -m 755 $(PROGRAMS) bin/evidenced-local $(DESTDIR)$(PREFIX)/bin
+	install -D -m 755 -t $(SHAREDIR) deploy/lock-certificates
 	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml
 	install -D -m 644 -t $(SHAREDIR)/examples $(filter-out %.md,$(wildcard examples/*.*))
 	test ! -e $(CONSOLE)/index.html || install -D -m 644 -t $(SHAREDIR)/console $(CONSOLE)/*

@@ -52,6 +52,16 @@ test('waiters of one caller do not crowd out its holder', async () => {
   assert.deepEqual((await Promise.all(workers)).map(reply => reply.status), [200, 200, 200, 200, 200]);
 });
 
+test('the lock of a removed study can be released, but not renewed', async () => {
+  const own = await Review.ready(daemon, 1), { admin } = own, study = `${own.path}/studies/${own.studies[0]}`;
+  const held = () => metric([daemon], 'evidenced_locks_held'), token = await lock(admin, study, { leaseMs: 600_000 }), before = await held();
+  assert.equal((await admin.post(`${study}/remove`, { reason: 'Retracted' })).status, 200);
+  await admin.refused('NotFound', 'POST', `${study}/lock/renew`, { body: { token } });
+  assert.equal((await admin.post(`${study}/lock/release`, { token })).status, 200);
+  assert.equal(await held(), before - 1);
+  await admin.refused('NotFound', 'POST', `${own.path}/studies/${newKey()}/lock/release`, { body: { token } });
+});
+
 test('a token that is malformed or could have no effect is refused', async () => {
   const { admin } = review, study = pathOf(1), token = await lock(admin, study);
   assert.equal((await retitle(admin, study, `${token}0`, 0, 'No')).json.header, 'Lock-Token');

@@ -27,14 +27,23 @@ static void read_study(struct evd_call *call) {
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
 }
 
+static bool has_study(const struct evd_call *call) {
+    return evd_study_is_there(((const struct lock_state *)call->state)->study);
+}
+
 static struct evd_outcome refuse_missing(struct evd_call *call) {
-    return evd_outcome_of(evd_study_is_there(((const struct lock_state *)call->state)->study) ? EVD_OK : EVD_NOT_FOUND);
+    return evd_outcome_of(has_study(call) ? EVD_OK : EVD_NOT_FOUND);
+}
+
+static struct evd_outcome refuse_role(const struct evd_call *call) {
+    if (caller_can(call, EVD_CAN_EXTRACT) || caller_can(call, EVD_CAN_SEE_OTHERS)) return evd_ok();
+    return evd_refused(EVD_REASON_PERMISSION,
+                       EVD_TEXT("Only administrators, reviewers and reconcilers may lock a study."));
 }
 
 static struct evd_outcome refuse_reader(struct evd_call *call) {
-    if (caller_can(call, EVD_CAN_EXTRACT) || caller_can(call, EVD_CAN_SEE_OTHERS)) return refuse_missing(call);
-    return evd_refused(EVD_REASON_PERMISSION,
-                       EVD_TEXT("Only administrators, reviewers and reconcilers may lock a study."));
+    struct evd_outcome outcome = refuse_role(call);
+    return outcome.code == EVD_OK ? refuse_missing(call) : outcome;
 }
 
 static enum evd_next_step submit(struct evd_call *call) {
@@ -141,8 +150,7 @@ const struct evd_command evd_command_acquire_lock = {
 
 static struct evd_outcome refuse_token(struct evd_call *call, struct evd_text token) {
     struct evd_lock_request *lock = &call->locking.lock;
-    struct evd_outcome outcome = refuse_reader(call);
-    if (outcome.code != EVD_OK) return outcome;
+    struct evd_outcome outcome = evd_ok();
     if (!evd_lock_token_parse(token, &lock->handle.token)) {
         outcome = evd_lock_outcome(EVD_LOCK_UNKNOWN);
         outcome.detail = EVD_TEXT("This is not a lock token. Send the token that acquiring the lock returned.");
@@ -152,6 +160,8 @@ static struct evd_outcome refuse_token(struct evd_call *call, struct evd_text to
 }
 
 static struct evd_outcome renew_refuse(struct evd_call *call) {
+    struct evd_outcome outcome = refuse_reader(call);
+    if (outcome.code != EVD_OK) return outcome;
     return refuse_token(call, ((const struct evd_renew_lock_request *)call->request)->token);
 }
 
@@ -177,8 +187,12 @@ const struct evd_command evd_command_renew_lock = {
     .then = renew_then,
 };
 
+/* A study can be removed while it is locked, so a missing study is reported only if there is no lock to release. */
 static struct evd_outcome release_refuse(struct evd_call *call) {
-    return refuse_token(call, ((const struct evd_release_lock_request *)call->request)->token);
+    struct evd_outcome outcome = refuse_role(call);
+    if (outcome.code != EVD_OK) return outcome;
+    outcome = refuse_token(call, ((const struct evd_release_lock_request *)call->request)->token);
+    return outcome.code == EVD_OK || has_study(call) ? outcome : refuse_missing(call);
 }
 
 static void release_derive(struct evd_call *call) {
@@ -188,7 +202,10 @@ static void release_derive(struct evd_call *call) {
 static enum evd_next_step release_then(struct evd_call *call) {
     enum evd_lock_status status = call->locking.lock.status;
     if (call->locking.phase == AUTHORISING) return submit(call);
-    return respond(call, status == EVD_LOCK_RELEASED ? EVD_LOCK_OK : status, 0);
+    if (status != EVD_LOCK_UNKNOWN || has_study(call))
+        return respond(call, status == EVD_LOCK_RELEASED ? EVD_LOCK_OK : status, 0);
+    call->outcome = refuse_missing(call);
+    return EVD_NEXT_RESPOND;
 }
 
 const struct evd_command evd_command_release_lock = {
