@@ -133,6 +133,8 @@ test('evidencectl previews, applies, shows and undoes', async () => {
   assert.match(bad.stdout, /^3 +studyId +This cell must/m);
   const { id } = JSON.parse(run(file, '-', '--json').stdout);
   assert.match(run('', 'show', id).stdout, /applied:? +1/);
+  const operator = spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`, ['bulk-update', 'show', id, '--project', review.project, '--control', daemon.control], { encoding: 'utf8' });
+  assert.match(operator.stdout, /title +Study 0 +Renamed/, operator.stderr);
   assert.match(run('', 'cancel', id).stderr, /already taken effect/);
   assert.match(run('', 'release', id, '--reason', 'None').stderr, /not quarantined/);
   assert.equal(run('', 'undo', id).status, 0);

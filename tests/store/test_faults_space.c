@@ -23,6 +23,10 @@ START_TEST(a_full_disk_is_full_until_space_returns) {
     struct evd_write write = inserting(thing_key(3), IMAGE(.rank = 3));
     ck_assert_int_eq(WRITE(write), EVD_STORE_FULL);
     ck_assert_int_eq(evd_store_swap(store, &write, INT64_MAX).status, EVD_STORE_FULL);
+    char backup[PATH_MAX];
+    (void)snprintf(backup, sizeof backup, "%s/backup", evd_test_directory());
+    ck_assert_int_eq(evd_store_backup(store, backup).status, EVD_STORE_FULL);
+    ck_assert_int_ne(access(backup, F_OK), 0);
     ck_assert_uint_ne(latest(thing_key(1)).size_bytes, 0);
     ck_assert_uint_eq(ranks_found(), 1);
     ck_assert_uint_le(figures().free_bytes, 64 * EVD_MIB - 4096);

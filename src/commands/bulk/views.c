@@ -100,6 +100,7 @@ static void rows_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_list_bulk_update_rows = {
     EVD_VIEW("ListBulkUpdateRows", "/v1/projects/{project}/bulk-updates/{operation}/rows", EVD_CAN_ADMINISTER),
+    .operator_may = true,
     .answer = &evd_type_bulk_row_page,
     .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &only_parameter),
     .parse = rows_parse,

@@ -29,6 +29,7 @@ static void get_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_get_operation = {
     EVD_VIEW("GetOperation", "/v1/projects/{project}/operations/{operation}", EVD_CAN_ADMINISTER),
+    .operator_may = true,
     .answer = &evd_type_operation_view,
     .read = get_read,
     .refuse = evd_view_refuse_missing,

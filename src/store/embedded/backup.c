@@ -15,6 +15,8 @@ struct evd_store_result evd_embedded_backup(struct evd_store *base, const char *
     struct evd_embedded *store = (struct evd_embedded *)base;
     struct stat there;
     char *said = NULL;
+    /* A checkpoint flushes and copies files, which would use up the space that recovery needs. */
+    if (evd_space_look(&store->space) < store->space.floor_bytes) return evd_store_status_result(EVD_STORE_FULL);
     if (lstat(directory, &there) == 0 || !evd_gate_enter(&store->gate, INT64_MIN))
         return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     enum evd_store_status status = EVD_STORE_OK;
