@@ -4384,6 +4384,8 @@ paths:
                 status: Active
                 ready: true
                 belowTarget: 4
+                unopened: 0
+                arrivals: 0
                 blockerCount: 0
                 blockers: []
         "304":
@@ -14062,7 +14064,8 @@ paths:
         - Claims
       summary: List my work
       description: |-
-        The caller's claims, and their sessions that are unfinished, have a draft or need updating.
+        The caller's claims, and their sessions that are unfinished, have a draft or need updating. Work on a study that has
+        left the stage, or on a form that no stage uses, is not listed.
         A page examines at most 500 sessions, so it can be short and still have a `next`.
 
         Any role in the project may do this.
@@ -14154,6 +14157,7 @@ paths:
       summary: Open a batch, or grant studies to a reviewer
       description: |-
         From its first batch or grant on, a stage admits new reviewers only to studies that were opened or granted to them.
+        `all` ends that until the next batch.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -26330,7 +26334,8 @@ components:
             - string
             - "null"
           format: uuid
-          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+          description: A screening profile. The stage holds only the studies that it includes, and that pass the chain of a stage
+            that uses it. A cycle is refused.
         maxUnfinishedStudies:
           type:
             - integer
@@ -27560,7 +27565,7 @@ components:
         `allTaken`: other reviewers hold the rest. `onlySkipped`: the caller skipped the rest. `updating`: a definition or
         study is changing; retry shortly. `searching`: the search reached its limit for one request; request again with a new
         key. `limitReached`: the caller has too many unfinished studies. `notPublished`: the stage has no published form or
-        profile. `stageCompleted`: the stage is closed.
+        profile. `stageCompleted`: the stage is closed, or the rest also belong to the completed stage `completedStageId`.
       enum:
         - poolEmpty
         - needsOthers
@@ -27712,7 +27717,7 @@ components:
         - `noSuchStudy`: This project has no such study.
         - `studyRemoved`: This study was merged into another or removed.
         - `notAReviewer`: This person is not a reviewer in this project.
-        - `countOrStudies`: Give either a count or a list of studies.
+        - `countOrStudies`: Give one of a count, a list of studies, or `all` without a reviewer.
         - `blank`: A name is needed.
         - `empty`: This must not be empty.
         - `outOfRange`: The number is out of range; a cap must be at least the target.
@@ -27751,7 +27756,7 @@ components:
         - `notMappable`: Options cannot be mapped on a question that is split, shared with another form, or changes its kind.
         - `optionNotRemoved`: Only an option that this publication removes can be mapped.
         - `unknownProfile`: This project has no such screening profile.
-        - `requiresItself`: A stage cannot depend on the outcome of its own screening profile.
+        - `requiresItself`: A stage cannot depend on the outcome of its own screening profile, directly or through other stages.
         - `stageWithoutForm`: Target and cap belong to a form, and this stage binds none.
         - `capacityLowered`: A lower target or cap can cost reviewers their claims; saved work and drafts are kept. Confirm it with `force`.
         - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
@@ -31007,6 +31012,13 @@ components:
         reason:
           $ref: "#/components/schemas/EmptyReason"
           description: Present when `study` is null.
+        completedStageId:
+          type: string
+          format: uuid
+          description: "With `stageCompleted` in an active stage: the completed stage that shares its profile or form."
+        ownWorkLeft:
+          type: boolean
+          description: A study waits only for the caller to finish their session. ListWork lists it.
     NextRequest:
       type: object
       description: Options for choosing a study.
@@ -31196,6 +31208,9 @@ components:
         resolved:
           type: boolean
           description: Somebody has dealt with its subject.
+        arrivals:
+          type: boolean
+          description: With `workloadChanged`, for administrators. Studies have entered a completed stage.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -31235,7 +31250,7 @@ components:
           description: The `batchOpening` operation of a sample above 1,000. `studies` is then empty; the pool ledger lists them.
     OpenBatchRequest:
       type: object
-      description: "The studies to open: a count or a list."
+      description: "The studies to open: a count, a list, or all."
       required:
         - planVersion
       properties:
@@ -31267,6 +31282,12 @@ components:
             - "null"
           format: uuid
           description: Grant them to this reviewer only.
+        all:
+          type:
+            - boolean
+            - "null"
+          description: Open every study to everybody, also those that arrive later. The next batch or grant restricts the stage
+            again.
       additionalProperties: false
     OperationCounts:
       type: object
@@ -31451,6 +31472,16 @@ components:
           format: int64
           minimum: 0
           description: "Stage completion: studies that still need reviewers. They do not block it."
+        unopened:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "Stage completion: studies that need reviewers but are in no batch. They do not block it."
+        arrivals:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "Dry run on a `Completed` stage: studies that entered it afterwards and need reviewers."
         bulkUpdate:
           $ref: "#/components/schemas/BulkReport"
           description: The summary of a bulk update.
@@ -32101,7 +32132,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The number of batches and grants so far. At 0 every study is open.
+          description: The number of batches and grants so far. At 0, and after a batch with `all`, every study is open.
     PoolEventView:
       type: object
       description: One entry of the pool ledger.
@@ -32121,6 +32152,9 @@ components:
             type: string
             format: uuid
           description: The studies it applied to.
+        all:
+          type: boolean
+          description: It opened every study, which ended batching.
         reviewerId:
           type: string
           format: uuid
@@ -35034,6 +35068,8 @@ components:
         - status
         - ready
         - belowTarget
+        - unopened
+        - arrivals
         - blockerCount
         - blockers
       properties:
@@ -35048,6 +35084,16 @@ components:
           format: int64
           minimum: 0
           description: Studies that still need reviewers. They do not block.
+        unopened:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that need reviewers but are in no batch. They do not block.
+        arrivals:
+          type: integer
+          format: int64
+          minimum: 0
+          description: In a `Completed` stage, the studies that entered it afterwards and need reviewers.
         blockerCount:
           type: integer
           format: int64
@@ -35087,7 +35133,8 @@ components:
             - string
             - "null"
           format: uuid
-          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+          description: A screening profile. The stage holds only the studies that it includes, and that pass the chain of a stage
+            that uses it. A cycle is refused.
         maxUnfinishedStudies:
           type:
             - integer
@@ -35161,7 +35208,8 @@ components:
             - string
             - "null"
           format: uuid
-          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+          description: A screening profile. The stage holds only the studies that it includes, and that pass the chain of a stage
+            that uses it. A cycle is refused.
         maxUnfinishedStudies:
           type:
             - integer
@@ -35287,7 +35335,8 @@ components:
         requiresInclude:
           type: string
           format: uuid
-          description: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+          description: A screening profile. The stage holds only the studies that it includes, and that pass the chain of a stage
+            that uses it. A cycle is refused.
         maxUnfinishedStudies:
           type: integer
           format: int64
@@ -36944,7 +36993,7 @@ components:
             type: string
             maxLength: 300
             x-max-bytes: 300
-          description: "Consistent but suspect: different questions that share one answer."
+          description: "Consistent but suspect: different questions that share one answer, and stages that depend on each other."
     VersionKind:
       type: string
       description: Which command made a version.

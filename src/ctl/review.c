@@ -227,6 +227,7 @@ const struct evd_ctl_verb evd_ctl_verb_claim_release = {
 /* Each request has a key derived from its plan version, so a repeated run replays the parts that succeeded. */
 static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t wanted) {
     size_t opened = 0;
+    bool opens_all = evd_ctl_has(ctl, EVD_CTL_OPTION_ALL);
     ctl->repeat = evd_text_print(&ctl->arena, " --plan-version %lld", (long long)plan).bytes;
     for (bool more = true; more; plan++) {
         size_t count = wanted - opened;
@@ -236,6 +237,7 @@ static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t
         json_t *body = json_pack("{s:I, s:s*, s:o}", "planVersion", plan, "reviewerId",
                                  evd_ctl_id(ctl, EVD_CTL_OPTION_REVIEWER), wanted > 0 ? "count" : "studies",
                                  wanted > 0 ? json_integer((json_int_t)count) : further_ids(ctl));
+        if (opens_all) json_object_set_new(body, "all", json_true());
         enum evd_ctl_exit status = evd_ctl_send(ctl, &call, body, &response);
         if (status != EVD_CTL_DONE) return status;
         if (count > EVD_LIMIT_STUDY_BATCH) {
@@ -247,7 +249,8 @@ static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t
         size_t added = json_array_size(json_object_get(response.json, "studies"));
         opened += added;
         more = opened < wanted && json_is_true(json_object_get(response.json, "more"));
-        if (!evd_ctl_print_json(ctl, &response)) (void)printf("%zu opened%s\n", opened, more ? " so far" : "");
+        const char *amount = opens_all ? "all" : evd_text_print(&ctl->arena, "%zu", opened).bytes;
+        if (!evd_ctl_print_json(ctl, &response)) (void)printf("%s opened%s\n", amount, more ? " so far" : "");
         evd_ctl_answer_done(&response);
     }
     return EVD_CTL_DONE;
@@ -256,8 +259,8 @@ static enum evd_ctl_exit open_parts(struct evd_ctl *ctl, json_int_t plan, size_t
 static enum evd_ctl_exit open_batch(struct evd_ctl *ctl) {
     size_t wanted = evd_ctl_number(ctl, EVD_CTL_OPTION_SAMPLE, 0);
     struct evd_text plan = evd_text_from(evd_ctl_value(ctl, EVD_CTL_OPTION_PLAN_VERSION));
-    if ((wanted > 0) == (ctl->operand_count > 1))
-        return evd_ctl_misuse(ctl, "Give either --count or the ids of studies.");
+    if ((wanted > 0) + (ctl->operand_count > 1) + evd_ctl_has(ctl, EVD_CTL_OPTION_ALL) != 1)
+        return evd_ctl_misuse(ctl, "Give either --count or the ids of studies, or --all.");
     enum evd_ctl_exit status = plan.size_bytes > 0
                                    ? EVD_CTL_DONE
                                    : look_up(ctl, EVD_CTL_PATH_POOL_LEDGER, first_id(ctl), "planVersion", &plan);
@@ -266,9 +269,11 @@ static enum evd_ctl_exit open_batch(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_batch_open = {
     ON_ID("batch open", "STAGE [STUDY...]", EVD_CTL_OPERANDS - 2,
-          EVD_CTL_CHANGING | EVD_CTL_TAKES(SAMPLE) | EVD_CTL_TAKES(REVIEWER) | EVD_CTL_TAKES(PLAN_VERSION), 0),
+          EVD_CTL_CHANGING | EVD_CTL_TAKES(SAMPLE) | EVD_CTL_TAKES(ALL) | EVD_CTL_TAKES(REVIEWER) |
+              EVD_CTL_TAKES(PLAN_VERSION),
+          0),
     .summary = "Open studies to a stage's reviewers, or grant them to one.",
-    .details = "From then on the stage offers only studies that were opened or granted.",
+    .details = "From then on the stage offers only studies that were opened or granted. --all ends that.",
     .example = "evidencectl batch open $STAGE --count 200",
     .run = open_batch,
 };

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/capacity.h"
 #include "evidenced/domain/claim.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
@@ -45,20 +46,34 @@ struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stag
 }
 
 bool evd_stage_is_batched(const struct evd_stage_rules *rules) {
-    return rules->pool != NULL && rules->pool->batch_seq > 0;
+    return rules->pool != NULL && rules->pool->batch_seq > rules->pool->all_opened_seq;
 }
 
 static bool is_open_to_all(const struct evd_stage_rules *rules, const struct evd_study *study) {
     return !evd_stage_is_batched(rules) || evd_uuids_contain(study->open_in, rules->stage->base.id);
 }
 
-static bool is_unlocked(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
-    return evd_uuid_is_nil(rules->settings->requires_include) || evd_screening_includes(study, rules->required, arena);
+bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
+    return evd_study_stage_position(rules, study, arena) == EVD_POSITION_OPEN;
 }
 
-bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
-    return study->removed == NULL && is_unlocked(rules, study, arena) &&
-           (is_open_to_all(rules, study) || evd_stage_grantees(study, rules->stage->base.id, arena).count > 0);
+bool evd_work_is_dormant(const struct evd_stage_rules *rules, const struct evd_study *study, evd_uuid reviewer,
+                         struct evd_arena *arena) {
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    if (!evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena))) return true;
+    if (rules->form != NULL &&
+        evd_position_in_stage_form(rules->workflow, rules, &facts, arena) == EVD_POSITION_NOT_RETRIEVED)
+        return true;
+    return evd_screening_excluded_by_others(study, rules->profile, reviewer, arena);
+}
+
+bool evd_session_is_dormant(const struct evd_workflow *workflow, evd_uuid form, const struct evd_study *study,
+                            evd_uuid reviewer, struct evd_arena *arena) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(workflow->stages[i].settings->form, form) &&
+            !evd_work_is_dormant(&workflow->stages[i], study, reviewer, arena))
+            return false;
+    return true;
 }
 
 struct evd_outcome evd_stage_refuse_external(const struct evd_stage *stage) {
@@ -77,7 +92,7 @@ struct evd_outcome evd_slot_open(struct evd_slot slot, const struct evd_workflow
         const struct evd_stage_rules *rules = &workflow->stages[i];
         bool completing = rules->stage->status.value == EVD_STAGE_STATUS_COMPLETING;
         /* A decision could add a study to a dependent stage while its completion is being verified. */
-        fenced |= completing && evd_uuid_equal(rules->settings->requires_include, scope);
+        fenced |= completing && evd_chain_contains(workflow, rules->settings, scope, arena);
         if (!evd_uuid_equal(evd_slot_scope((struct evd_slot){rules, slot.kind}), scope)) continue;
         fenced |= completing || rules->stage->fence != NULL;
         completed |= rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED &&
@@ -124,7 +139,12 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
     bool claimed = evd_claim_find(study, scope, reviewer) != NULL;
     if (slot.kind == EVD_SLOT_FORM && now_ms < rules->form->paused_until && !claimed)
         return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
-    if (!is_unlocked(rules, study, arena)) return evd_outcome_of(EVD_STEP_LOCKED);
+    enum evd_position position = evd_study_stage_position(rules, study, arena);
+    if (position == EVD_POSITION_NOT_RETRIEVED)
+        return (struct evd_outcome){
+            .code = EVD_STEP_LOCKED,
+            .detail = EVD_TEXT("The full text of this study is marked as not retrieved. Mark it as retrieved first.")};
+    if (position < EVD_POSITION_NOT_RETRIEVED) return evd_outcome_of(EVD_STEP_LOCKED);
     if (evd_task_admits(study, scope, reviewer)) return evd_ok();
     if (!claimed && !is_open_to_all(rules, study) &&
         !evd_uuids_contain(evd_stage_grantees(study, rules->stage->base.id, arena), reviewer))
@@ -138,6 +158,14 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
     if (occupancy.full == EVD_OK && (claimed || occupancy.claims < occupancy.unfilled)) return evd_ok();
     return (struct evd_outcome){.code = EVD_AT_CAPACITY,
                                 .detail = EVD_TEXT("Other reviewers hold all slots on this study.")};
+}
+
+bool evd_include_retrieves(const struct evd_stage_rules *rules, const struct evd_study *study,
+                           struct evd_arena *arena) {
+    if (study->retrieval.value == EVD_RETRIEVAL_SOUGHT)
+        return rules->required != NULL && evd_screening_includes(study, rules->profile, arena);
+    return study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED &&
+           evd_study_stage_position(rules, study, arena) == EVD_POSITION_NOT_RETRIEVED;
 }
 
 static struct evd_uuids past_reviewers(struct evd_slot slot, const struct evd_study *study, struct evd_arena *arena) {
@@ -168,9 +196,12 @@ struct evd_pool_entry *evd_pool_entry_of(const struct evd_stage_rules *rules, co
     entry->stage = rules->stage->base.id;
     entry->study = study->base.id;
     entry->base.id = evd_pool_entry_id(entry->stage, entry->study);
-    bool screened = rules->profile == NULL || evd_screening_includes(study, rules->profile, arena);
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    bool screened = rules->profile == NULL || evd_uuids_contain(facts.included_by, rules->settings->profile);
     struct evd_slot slot = {rules, screened ? EVD_SLOT_FORM : EVD_SLOT_PROFILE};
-    if (evd_uuid_is_nil(evd_slot_scope(slot)) || !evd_stage_holds(rules, study, arena)) return entry;
+    enum evd_position position = screened ? evd_position_in_stage_form(rules->workflow, rules, &facts, arena)
+                                          : evd_position_in_stage(rules->workflow, rules, &facts, arena);
+    if (evd_uuid_is_nil(evd_slot_scope(slot)) || position != EVD_POSITION_OPEN) return entry;
     struct occupancy occupancy = occupancy_of(slot, study, arena);
     if (occupancy.full == EVD_ENOUGH_REVIEWERS) return entry;
     entry->random_key = study->random_key;
@@ -183,12 +214,30 @@ struct evd_pool_entry *evd_pool_entry_of(const struct evd_stage_rules *rules, co
     return entry;
 }
 
+bool evd_stage_needs_work(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena) {
+    struct evd_stage_rules unbatched = *rules;
+    unbatched.pool = NULL;
+    return evd_pool_entry_of(&unbatched, study, arena)->random_key != 0;
+}
+
 bool evd_pool_entry_matches(const struct evd_pool_entry *stored, const struct evd_pool_entry *derived) {
     if (stored == NULL) return derived->random_key == 0;
     return stored->random_key == derived->random_key && stored->kind.value == derived->kind.value &&
            stored->open_at == derived->open_at && evd_uuids_match(derived->reviewers, stored->reviewers) &&
            evd_uuids_match(derived->skipped_by, stored->skipped_by) &&
            evd_uuids_match(derived->only_for, stored->only_for);
+}
+
+/* A digest of the versions of all stages and required profiles, any of which can be on the stage's chain. */
+static int64_t chain_versions(const struct evd_stage_rules *rules) {
+    uint64_t sum = 0;
+    for (size_t i = 0; i < rules->workflow->count && rules->required != NULL; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        uint64_t weight, required = other->required == NULL ? 0 : (uint64_t)other->required->base.version;
+        memcpy(&weight, other->stage->base.id.bytes, sizeof weight);
+        sum += (weight | 1U) * ((required << 32U) + (uint64_t)other->settings->seq);
+    }
+    return (int64_t)(sum & INT64_MAX);
 }
 
 evd_uuid evd_pool_fingerprint(const struct evd_stage_rules *rules) {
@@ -199,7 +248,8 @@ evd_uuid evd_pool_fingerprint(const struct evd_stage_rules *rules) {
                                form == NULL ? 0 : form->binding_seq,
                                form == NULL ? 0 : form->policy_generation,
                                rules->profile == NULL ? 0 : rules->profile->base.version,
-                               rules->required == NULL ? 0 : rules->required->base.version};
+                               rules->pool == NULL ? 0 : rules->pool->all_opened_seq,
+                               chain_versions(rules)};
     return evd_uuid_derive("pool", &(struct evd_text){(const char *)numbers, sizeof numbers}, 1);
 }
 

@@ -1,6 +1,6 @@
 #include "evidenced/domain/notice.h"
 
-const char *evd_notice_message(struct evd_name kind) {
+const char *evd_notice_message(const struct evd_notice_content *content) {
     static const char *const messages[] = {
         [EVD_NOTICE_ASSIGNED] = "A study was assigned to you for reconciliation",
         [EVD_NOTICE_ASSIGNMENT_RELEASED] = "One of your assignments was released",
@@ -23,6 +23,8 @@ const char *evd_notice_message(struct evd_name kind) {
         [EVD_NOTICE_CLAIM_RELEASED] = "An administrator released your hold on a study",
         [EVD_NOTICE_DRAFT_RELEASED] = "An administrator released the editing lease of your draft",
     };
+    if (content->is_arrival) return "New studies have entered a completed stage. Reopen it to review them";
+    struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
     return known ? messages[kind.value] : "You have a new notice";
 }

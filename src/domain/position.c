@@ -42,6 +42,7 @@ static enum evd_position result_of(const struct evd_position_facts *facts, evd_u
     return evd_uuids_contain(facts->excluded_by, profile) ? EVD_POSITION_EXCLUDED : EVD_POSITION_WAITING;
 }
 
+enum { USUAL_STAGES = 256 };
 enum visit { UNVISITED, ON_PATH, FAILED };
 
 struct search {
@@ -73,10 +74,9 @@ static bool has_chain(struct search *search, evd_uuid profile) {
 static enum evd_position chain_of(const struct evd_workflow *workflow, const struct evd_position_facts *facts,
                                   evd_uuid profile, struct evd_arena *arena) {
     if (evd_uuid_is_nil(profile)) return EVD_POSITION_OPEN;
-    struct search search = {.workflow = workflow,
-                            .facts = facts,
-                            .least = EVD_POSITION_OPEN,
-                            .visits = EVD_NEW_ARRAY(arena, unsigned char, workflow->count + 1)};
+    unsigned char usual[USUAL_STAGES] = {UNVISITED}; /* counting a project allocates nothing for each study */
+    struct search search = {.workflow = workflow, .facts = facts, .least = EVD_POSITION_OPEN, .visits = usual};
+    if (workflow->count > USUAL_STAGES) search.visits = EVD_NEW_ARRAY(arena, unsigned char, workflow->count);
     if (has_chain(&search, profile)) return EVD_POSITION_OPEN;
     memset(search.visits, UNVISITED, workflow->count);
     search.least = EVD_POSITION_WAITING;
@@ -134,6 +134,13 @@ enum evd_position evd_position_for_profile(const struct evd_workflow *workflow, 
 bool evd_position_inclusion_counts(const struct evd_workflow *workflow, evd_uuid profile,
                                    const struct evd_position_facts *facts, struct evd_arena *arena) {
     return !facts->is_gone && chain_of(workflow, facts, profile, arena) == EVD_POSITION_OPEN;
+}
+
+enum evd_position evd_study_stage_position(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                           struct evd_arena *arena) {
+    assert(rules->workflow != NULL);
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    return evd_position_in_stage(rules->workflow, rules, &facts, arena);
 }
 
 enum evd_position evd_study_form_position(const struct evd_workflow *workflow, evd_uuid form,

@@ -1,12 +1,13 @@
 #include "evidenced/domain/progress.h"
 
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/standing.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals1";
+static const char counting_rules[] = "stageTotals2";
 
 static void add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
                      enum evd_progress_state state) {
@@ -50,7 +51,8 @@ static void add_profile(struct evd_progress_entry *entry, const struct evd_profi
 struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, struct evd_arena *arena) {
     if (!evd_study_is_there(study)) return (struct evd_progress_entry){0};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
-    struct evd_progress_entry entry = {.key = study->random_key};
+    struct evd_progress_entry entry = {.key = study->random_key,
+                                       .is_not_retrieved = study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED};
     size_t capacity = study->external_decisions.count;
     for (size_t i = 0; i < summary->forms.count; i++)
         capacity += 1 + summary->forms.items[i].members.count;
@@ -70,7 +72,8 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
 }
 
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {
-    if (a->key != b->key || a->facts.count != b->facts.count) return false;
+    if (a->key != b->key || a->is_not_retrieved != b->is_not_retrieved || a->facts.count != b->facts.count)
+        return false;
     for (size_t i = 0; i < a->facts.count; i++) {
         const struct evd_progress_fact *left = &a->facts.items[i], *right = &b->facts.items[i];
         if (left->state.value != right->state.value || !evd_uuid_equal(left->scope, right->scope) ||
@@ -90,10 +93,27 @@ static void reallocate_reviewers(struct evd_stage_totals *totals, struct evd_are
     totals->reviewers.items = items;
 }
 
-struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored,
-                                           const struct evd_settings_version *settings, struct evd_arena *arena) {
+/* A digest of which profile requires which, whatever the order of the stages. Nil for a stage without a chain. */
+static evd_uuid chain_digest(const struct evd_stage_rules *rules) {
+    evd_uuid digest = evd_uuid_nil();
+    for (size_t i = 0; i < rules->workflow->count && !evd_uuid_is_nil(rules->settings->requires_include); i++) {
+        const struct evd_settings_version *other = rules->workflow->stages[i].settings;
+        if (evd_uuid_is_nil(other->profile)) continue;
+        const struct evd_text parts[] = {evd_uuid_part(&other->stage), evd_uuid_part(&other->profile),
+                                         evd_uuid_part(&other->requires_include)};
+        evd_uuid link = evd_uuid_derive("chain", parts, sizeof parts / sizeof *parts);
+        for (size_t at = 0; at < sizeof digest.bytes; at++)
+            digest.bytes[at] ^= link.bytes[at];
+    }
+    return digest;
+}
+
+struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored, const struct evd_stage_rules *rules,
+                                           struct evd_arena *arena) {
+    const struct evd_settings_version *settings = rules->settings;
+    evd_uuid chain = chain_digest(rules);
     const struct evd_text parts[] = {evd_uuid_part(&settings->form), evd_uuid_part(&settings->profile),
-                                     evd_uuid_part(&settings->requires_include)};
+                                     evd_uuid_part(&settings->requires_include), evd_uuid_part(&chain)};
     struct evd_stage_totals *totals = EVD_NEW(arena, struct evd_stage_totals);
     totals->base = stored == NULL ? ((struct evd_record){.id = settings->stage}) : stored->base;
     totals->fingerprint = evd_uuid_derive(counting_rules, parts, sizeof parts / sizeof *parts);
@@ -138,13 +158,25 @@ static int state_in(const struct evd_progress_entry *entry, evd_uuid scope) {
     return EVD_COUNTED_UNTOUCHED;
 }
 
-static bool passes(const struct evd_progress_entry *entry, evd_uuid profile) {
-    return evd_uuid_is_nil(profile) || state_in(entry, profile) == EVD_COUNTED_INCLUDED;
+/* Enough for a position that counts or not: excluded and waiting are not told apart, and batches are ignored. */
+static struct evd_position_facts facts_of(const struct evd_progress_entry *entry,
+                                          evd_uuid included[static EVD_LIMIT_SUMMARY_FORMS]) {
+    struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved, .included_by.items = included};
+    for (size_t i = 0; i < entry->facts.count && facts.included_by.count < EVD_LIMIT_SUMMARY_FORMS; i++) {
+        const struct evd_progress_fact *fact = &entry->facts.items[i];
+        if (evd_uuid_is_nil(fact->reviewer) && fact->state.value == EVD_COUNTED_INCLUDED)
+            included[facts.included_by.count++] = fact->scope;
+    }
+    return facts;
 }
 
-void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_settings_version *settings,
+void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
                       const struct evd_progress_entry *entry, struct evd_arena *arena) {
-    if (entry->key == 0 || entry->key > totals->counted_to || !passes(entry, settings->requires_include)) return;
+    const struct evd_settings_version *settings = rules->settings;
+    if (entry->key == 0 || entry->key > totals->counted_to) return;
+    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS];
+    struct evd_position_facts facts = facts_of(entry, included);
+    if (!evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena))) return;
     int64_t sign = entry->subtract ? -1 : 1;
     int screening = state_in(entry, settings->profile), extraction = state_in(entry, settings->form);
     totals->studies += sign;
@@ -153,7 +185,7 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_settings
     totals->screening->conflict += sign * (screening == EVD_COUNTED_CONFLICT);
     totals->screening->included += sign * (screening == EVD_COUNTED_INCLUDED);
     totals->screening->excluded += sign * (screening == EVD_COUNTED_EXCLUDED);
-    if (passes(entry, settings->profile)) {
+    if (evd_position_counts(evd_position_in_stage_form(rules->workflow, rules, &facts, arena))) {
         totals->extraction->untouched += sign * (extraction == EVD_COUNTED_UNTOUCHED);
         totals->extraction->in_progress += sign * (extraction == EVD_COUNTED_STARTED);
         totals->extraction->ready += sign * (extraction == EVD_COUNTED_DONE);

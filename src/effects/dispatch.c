@@ -29,6 +29,7 @@ struct fan_out {
     struct evd_intent *intent;
     struct evd_uuids people;
     const struct evd_person *persons[EVD_INLINE_RECIPIENTS];
+    const struct evd_inbox_item *earlier[EVD_INLINE_RECIPIENTS]; /* many commands cause one notice of arrivals */
     bool more;
 };
 
@@ -76,6 +77,8 @@ static void fan_out_read(struct evd_call *call) {
     if (content->kind.value == EVD_NOTICE_OPERATION_FINISHED) return; /* not worth a mail */
     for (size_t i = 0; i < state->people.count; i++)
         EVD_WANT(call, PERSON, state->people.items[i], &state->persons[i]);
+    for (size_t i = 0; content->is_arrival && i < state->people.count; i++)
+        EVD_WANT(call, INBOX_ITEM, evd_inbox_item_id(content, state->people.items[i]), &state->earlier[i]);
 }
 
 static void fan_out_derive(struct evd_call *call) {
@@ -85,6 +88,7 @@ static void fan_out_derive(struct evd_call *call) {
     evd_job_run_of(call)->again = intent != NULL;
     if (intent == NULL) return;
     for (size_t i = 0; i < state->people.count; i++) {
+        if (state->earlier[i] != NULL) continue;
         evd_inbox_item_write(call, intent->content, state->people.items[i]);
         if (state->persons[i] == NULL || state->persons[i]->address.size_bytes == 0) continue;
         struct evd_intent mail = {.base.id = evd_inbox_item_id(intent->content, state->people.items[i]),

@@ -36,8 +36,8 @@ static size_t format_body(const struct evd_mail *mail, char ret_body[BODY_BYTES]
     return (size_t)snprintf(ret_body, BODY_BYTES,
                             "%s.\r\n\r\nProject: %.*s%s%s\r\n\r\nThe details are in your inbox in the review "
                             "application, where you can also turn these messages off.\r\n",
-                            evd_notice_message(content->kind), (int)mail->project_name.size_bytes,
-                            mail->project_name.bytes, study[0] == '\0' ? "" : "\r\nStudy: ", study);
+                            evd_notice_message(content), (int)mail->project_name.size_bytes, mail->project_name.bytes,
+                            study[0] == '\0' ? "" : "\r\nStudy: ", study);
 }
 
 /* User text occurs only in the base64 body. A repeated delivery has the same Message-ID. */
@@ -54,7 +54,7 @@ static size_t format_message(const struct evd_mailer_options *options, const str
                          "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
                          "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n",
                          date, options->from, (int)mail->address.size_bytes, mail->address.bytes,
-                         evd_notice_message(mail->intent->content->kind), id, strchr(options->from, '@'));
+                         evd_notice_message(mail->intent->content), id, strchr(options->from, '@'));
     for (size_t at = 0, body_bytes = format_body(mail, body); at < body_bytes; at += BASE64_LINE_INPUT_BYTES) {
         size_t bytes = body_bytes - at < BASE64_LINE_INPUT_BYTES ? body_bytes - at : BASE64_LINE_INPUT_BYTES;
         size += (size_t)EVP_EncodeBlock((uint8_t *)ret_message + size, (const uint8_t *)body + at, (int)bytes);

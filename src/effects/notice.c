@@ -5,6 +5,8 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/writes.h"
 
+enum { DAY_MS = 86400000 };
+
 /* A commit may name each key only once. */
 static bool is_first_use(struct evd_call *call, evd_uuid id) {
     if (call->effects.written == NULL) {
@@ -76,7 +78,6 @@ void evd_notify(struct evd_call *call, struct evd_notice notice, evd_uuid person
 }
 
 void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person) {
-    enum { DAY_MS = 86400000 };
     struct evd_intent intent = intent_of(call, notice);
     intent.due_at = (call->now_ms / DAY_MS + 1) * DAY_MS;
     intent.content->occurrence =
@@ -86,10 +87,9 @@ void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uu
     if (is_first_use(call, intent.base.id)) EVD_INSERT_ONCE(call, intent, &intent);
 }
 
-void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum evd_capability capability) {
-    struct evd_intent intent = intent_of(call, notice);
+static void notify_roles(struct evd_call *call, struct evd_intent intent, enum evd_capability capability) {
     intent.base.id = evd_made_id("fanOut", intent.content->occurrence, evd_uuid_nil(), capability);
-    intent.except = call->caller;
+    if (!is_first_use(call, intent.base.id)) return;
     /* Role names are stable across versions; capability numbers are not. */
     for (size_t i = 0; i < evd_names_role.count; i++) {
         if (evd_names_role.names[i] == NULL) continue;
@@ -97,7 +97,23 @@ void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum ev
         if (evd_authority_has(&(struct evd_membership){.roles = {&role, 1}}, capability))
             EVD_LIST_PUT(evd_call_arena(call), intent.roles, NULL, &role);
     }
-    if (is_first_use(call, intent.base.id)) EVD_INSERT_ONCE(call, intent, &intent);
+    EVD_INSERT_ONCE(call, intent, &intent);
+}
+
+void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum evd_capability capability) {
+    struct evd_intent intent = intent_of(call, notice);
+    intent.except = call->caller;
+    notify_roles(call, intent, capability);
+}
+
+void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage) {
+    struct evd_notice notice = {.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id};
+    struct evd_intent intent = intent_of(call, notice);
+    evd_uuid completion = evd_made_id("arrivals", call->ids.project, stage->base.id, (uint64_t)stage->base.version);
+    intent.content->is_arrival = true;
+    intent.content->occurrence =
+        occurrence_of(notice, evd_made_id("day", call->ids.project, completion, (uint64_t)(call->now_ms / DAY_MS)));
+    notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
 void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *operation) {

@@ -57,16 +57,16 @@ struct evd_pending evd_statistics_pending(struct evd_call *call, size_t limit) {
 }
 
 struct evd_stage_totals *evd_statistics_fold(struct evd_call *call, const struct evd_stage_totals *stored,
-                                             const struct evd_settings_version *settings, struct evd_pending pending) {
-    struct evd_stage_totals *totals = evd_totals_resume(stored, settings, evd_call_arena(call));
+                                             const struct evd_stage_rules *rules, struct evd_pending pending) {
+    struct evd_stage_totals *totals = evd_totals_resume(stored, rules, evd_call_arena(call));
     for (size_t i = 0; i < pending.count; i++)
         for (size_t at = 0; at < pending.records[i]->entries.count; at++)
-            evd_totals_apply(totals, settings, &pending.records[i]->entries.items[at], evd_call_arena(call));
+            evd_totals_apply(totals, rules, &pending.records[i]->entries.items[at], evd_call_arena(call));
     return totals;
 }
 
-static void count_batch(struct evd_call *call, struct evd_stage_totals *totals,
-                        const struct evd_settings_version *settings, struct evd_arena *totals_arena) {
+static void count_batch(struct evd_call *call, struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
+                        struct evd_arena *totals_arena) {
     const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = totals->counted_to};
     struct evd_scan scan = {.index = EVD_INDEX_studies, .after = &after, .limit = EVD_RECOUNT_STUDIES + 1};
     const struct evd_study *const *studies;
@@ -77,20 +77,20 @@ static void count_batch(struct evd_call *call, struct evd_stage_totals *totals,
     totals->counted_to = count < scan.limit ? INT64_MAX : studies[count - 1]->random_key - 1;
     for (size_t i = 0; i < count; i++) {
         struct evd_progress_entry entry = evd_progress_entry_of(studies[i], evd_call_arena(call));
-        evd_totals_apply(totals, settings, &entry, totals_arena);
+        evd_totals_apply(totals, rules, &entry, totals_arena);
     }
 }
 
 void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *totals,
-                            const struct evd_settings_version *settings) {
-    count_batch(call, totals, settings, evd_call_arena(call));
+                            const struct evd_stage_rules *rules) {
+    count_batch(call, totals, rules, evd_call_arena(call));
 }
 
-struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_settings_version *settings) {
-    struct evd_stage_totals *totals = evd_totals_resume(NULL, settings, call->arena);
+struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_stage_rules *rules) {
+    struct evd_stage_totals *totals = evd_totals_resume(NULL, rules, call->arena);
     while (!evd_totals_are_complete(totals)) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        count_batch(call, totals, settings, call->arena);
+        count_batch(call, totals, rules, call->arena);
         evd_reader_scope_end(call, &scope);
     }
     return totals;

@@ -1,13 +1,22 @@
 /*
- * Warns about different questions that share one answer. The records are consistent, so these are not findings.
+ * Warns about different questions that share one answer, and about stages that depend on each other. The records are
+ * consistent, so these are not findings.
  */
+#include "evidenced/domain/position.h"
 #include "evidenced/workflow/forms.h"
+#include "evidenced/workflow/study_update.h"
 #include "verify/verify.h"
+
+struct definitions {
+    struct evd_published_forms forms;
+    const struct evd_workflow *workflow;
+};
 
 static void sharing_read(struct evd_call *call, struct evd_verification *verification) {
     (void)verification;
-    struct evd_published_forms *forms = EVD_CALL_STATE(call, evd_published_forms);
-    *forms = evd_published_forms_read(call);
+    struct definitions *state = EVD_CALL_STATE(call, definitions);
+    state->forms = evd_published_forms_read(call);
+    state->workflow = evd_workflow_read(call);
 }
 
 static void warn_about_pair(struct evd_call *call, const struct evd_definition *a, const struct evd_definition *b,
@@ -24,10 +33,22 @@ static void warn_about_pair(struct evd_call *call, const struct evd_definition *
     }
 }
 
+static void warn_about_cycles(struct evd_call *call, const struct evd_workflow *workflow, struct evd_texts *warnings) {
+    for (size_t i = 0; i < workflow->count && warnings->count < EVD_LIMIT_FINDINGS; i++) {
+        const struct evd_settings_version *settings = workflow->stages[i].settings;
+        if (!evd_chain_contains(workflow, settings, settings->profile, evd_call_arena(call))) continue;
+        warnings->items[warnings->count++] =
+            evd_text_print(call->arena, "%s depends on its own profile through other stages: change a requiresInclude",
+                           evd_verify_id_text(call, "stage", settings->stage).bytes);
+    }
+}
+
 static void sharing_judge(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_published_forms *forms = call->state;
+    const struct definitions *state = call->state;
+    const struct evd_published_forms *forms = &state->forms;
     struct evd_texts *warnings = &verification->sum.warnings;
     warnings->items = EVD_NEW_ARRAY(call->arena, struct evd_text, EVD_LIMIT_FINDINGS);
+    warn_about_cycles(call, state->workflow, warnings);
     for (size_t a = 0; a < forms->count; a++)
         for (size_t b = a + 1; b < forms->count; b++)
             warn_about_pair(call, forms->items[a], forms->items[b], warnings);

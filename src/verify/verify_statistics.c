@@ -1,6 +1,7 @@
 /* Each stage's statistics against a recount. A stage whose counts change meanwhile is skipped. */
 #include "evidenced/effects/statistics.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/study_update.h"
 #include "verify/verify.h"
 
 /* Linear in the counts, so the checksums of batches add up to that of the whole. */
@@ -34,23 +35,20 @@ static void statistics_read(struct evd_call *call, struct evd_verification *veri
     if (page->count == 0) return;
     const struct evd_stage *stage = page->records[0];
     const struct evd_stage_totals *stored;
-    const struct evd_settings_version *settings;
     EVD_WANT(call, STAGE_TOTALS, stage->base.id, &stored);
-    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage->base.id, stage->settings_seq),
-             &settings);
-    evd_reader_fetch(call);
-    if (stored == NULL || settings == NULL || stage->fold_off) return;
+    const struct evd_stage_rules *rules = evd_workflow_stage(evd_workflow_read(call), stage->base.id);
+    if (stored == NULL || rules == NULL || stage->fold_off) return;
     struct evd_pending pending = evd_statistics_pending(call, EVD_LIMIT_PAGE);
-    const struct evd_stage_totals *totals = evd_statistics_fold(call, stored, settings, pending);
+    const struct evd_stage_totals *totals = evd_statistics_fold(call, stored, rules, pending);
     struct evd_verify_recount next = verification->recount;
-    evd_uuid state = evd_made_id("recount", stage->base.id, settings->base.id,
+    evd_uuid state = evd_made_id("recount", stage->base.id, totals->fingerprint,
                                  (uint64_t)stored->base.version * EVD_LIMIT_PAGE + pending.count);
     if (pending.more || !evd_totals_are_complete(totals)) return;
     if (next.counted_to == 0) next = (struct evd_verify_recount){.state = state, .remainder = checksum_of(totals)};
     if (!evd_uuid_equal(next.state, state)) return;
-    struct evd_stage_totals *batch = evd_totals_resume(NULL, settings, evd_call_arena(call));
+    struct evd_stage_totals *batch = evd_totals_resume(NULL, rules, evd_call_arena(call));
     batch->counted_to = next.counted_to;
-    evd_statistics_recount(call, batch, settings);
+    evd_statistics_recount(call, batch, rules);
     next.counted_to = batch->counted_to;
     next.remainder -= checksum_of(batch);
     page->extra = evd_arena_copy(evd_call_arena(call), &next, sizeof next);

@@ -1,5 +1,6 @@
 #include "evidenced/workflow/definition.h"
 
+#include "evidenced/domain/position.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/operation_view.h"
 
@@ -42,9 +43,13 @@ void evd_head_write(struct evd_call *call, const struct evd_head *head) {
     if (head->stage != NULL) EVD_REPLACE_RECORD(call, stage, head->stage);
 }
 
+evd_uuid evd_definition_event_id(evd_uuid project, evd_uuid head, int64_t version) {
+    return evd_made_id("definitionEvent", project, head, (uint64_t)version);
+}
+
 void evd_definition_event_write(struct evd_call *call, const struct evd_record *head,
                                 enum evd_definition_event_kind kind, struct evd_definition_event event) {
-    event.base.id = evd_made_id("definitionEvent", call->ids.project, head->id, (uint64_t)head->version);
+    event.base.id = evd_definition_event_id(call->ids.project, head->id, head->version);
     event.kind = evd_name_of(kind);
     event.scope = head->id;
     event.actor = call->caller;
@@ -64,8 +69,9 @@ struct evd_outcome evd_bound_stages_refuse(const struct evd_call *call, const st
     for (size_t i = 0; i < workflow->count && !evd_uuid_is_nil(scope); i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
         bool binds = evd_uuid_equal(rules->settings->form, scope) || evd_uuid_equal(rules->settings->profile, scope);
-        bool depends = binds || evd_uuid_equal(rules->settings->requires_include, scope);
-        if (depends && rules->stage->status.value == EVD_STAGE_STATUS_COMPLETING) return evd_outcome_of(EVD_FENCED);
+        if (rules->stage->status.value == EVD_STAGE_STATUS_COMPLETING &&
+            (binds || evd_chain_contains(workflow, rules->settings, scope, call->arena)))
+            return evd_outcome_of(EVD_FENCED);
         completed |= binds && rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED;
     }
     if (!completed || call->approved) return evd_ok();

@@ -1,10 +1,12 @@
 #include "evidenced/workflow/study_update.h"
 
 #include "evidenced/domain/claim.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -23,6 +25,7 @@ const struct evd_workflow *evd_workflow_read(struct evd_call *call) {
     for (size_t i = 0; i < count; i++) {
         struct evd_stage_rules *rules = &workflow->stages[i];
         evd_uuid id = stages[i]->base.id;
+        rules->workflow = workflow;
         rules->stage = stages[i];
         EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, id, stages[i]->settings_seq),
                  &rules->settings);
@@ -101,6 +104,17 @@ static size_t want_sessions(struct evd_call *call, const struct evd_study *study
     return keys;
 }
 
+/* A claim ends when its study leaves the stage that it was taken through. The draft is kept. */
+static void release_dormant_claims(const struct evd_study_update *update, struct evd_arena *arena) {
+    const struct evd_canonical_summary before = *evd_summary_of(update->study);
+    for (size_t i = 0; i < before.claims.count; i++) {
+        const struct evd_claim *claim = &before.claims.items[i];
+        const struct evd_stage_rules *rules = evd_workflow_stage(update->workflow, claim->route_stage);
+        if (rules != NULL && !evd_position_counts(evd_study_stage_position(rules, update->study, arena)))
+            evd_claim_release(update->study, claim->scope, claim->reviewer, arena);
+    }
+}
+
 static void evaluate(struct evd_call *call, struct evd_study_update *update, const struct sources *sources) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_canonical_summary *stored = evd_summary_of(update->before);
@@ -117,10 +131,13 @@ static void evaluate(struct evd_call *call, struct evd_study_update *update, con
         if (profile != NULL && !evd_screening_is_current(entry, profile))
             evd_screening_apply(study, profile, NULL, arena);
     }
+    release_dormant_claims(update, arena);
     update->stale = study->summary != update->before->summary;
-    for (size_t i = 0; i < stored->claims.count; i++)
-        if (stored->claims.items[i].expires_at <= call->now_ms)
-            evd_claim_lapse(study, &stored->claims.items[i], sources->drafts[i], call->now_ms, arena);
+    for (size_t i = 0; i < stored->claims.count; i++) {
+        const struct evd_claim *claim = &stored->claims.items[i];
+        if (claim->expires_at <= call->now_ms && evd_claim_find(study, claim->scope, claim->reviewer) != NULL)
+            evd_claim_lapse(study, claim, sources->drafts[i], call->now_ms, arena);
+    }
 }
 
 /* Keeps a get below the reader's limit, with room for the largest study. Returns the keys still pending. */
@@ -177,7 +194,21 @@ void evd_pool_entry_write(struct evd_call *call, const struct evd_pool_entry *st
     EVD_PUT_RECORD(call, pool_entry, entry);
 }
 
+/* before: NULL for a new study. */
+static void notify_arrivals(struct evd_call *call, const struct evd_workflow *workflow, const struct evd_study *before,
+                            const struct evd_study *after) {
+    struct evd_arena *arena = evd_call_arena(call);
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        if (rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED && evd_stage_needs_work(rules, after, arena) &&
+            !evd_position_counts(evd_study_stage_position(rules, before, arena)))
+            evd_notify_arrivals(call, rules->stage);
+    }
+}
+
 void evd_study_update_write(struct evd_call *call, const struct evd_study_update *update) {
+    release_dormant_claims(update, evd_call_arena(call));
+    notify_arrivals(call, update->workflow, update->before, update->study);
     write_outcomes(call, update);
     evd_tasks_update(call, update);
     EVD_REPLACE_RECORD(call, study, update->study);
@@ -195,6 +226,7 @@ void evd_study_update_write(struct evd_call *call, const struct evd_study_update
 void evd_study_insert(struct evd_call *call, const struct evd_workflow *workflow, struct evd_study *study) {
     study->added_at = evd_stamp_ms(call->stamp); /* exports compare it with their cut */
     EVD_INSERT_RECORD(call, study, study);
+    notify_arrivals(call, workflow, NULL, study);
     if (!evd_statistics_are_off(workflow)) evd_statistics_record(call, NULL, study);
     for (size_t i = 0; i < workflow->count; i++) {
         if (!evd_pool_is_indexed(&workflow->stages[i])) continue;

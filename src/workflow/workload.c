@@ -2,29 +2,47 @@
 #include "evidenced/workflow/workload.h"
 
 #include "evidenced/domain/claim.h"
-#include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/outcomes.h"
 #include "evidenced/workflow/review.h"
 
-static size_t unfinished_sessions(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules) {
-    if (rules->form == NULL) return 0;
+enum { SESSION_PAGE = 32 };
+
+size_t evd_incomplete_sessions_read(struct evd_call *call, evd_uuid reviewer, evd_uuid form,
+                                    const struct evd_form_session *const **ret_sessions) {
     const struct evd_value equal[] = {
         {.kind = EVD_VALUE_UUID, .uuid = reviewer},
         {.kind = EVD_VALUE_TEXT,
          .text = evd_name_text(&evd_names_session_state, evd_name_of(EVD_SESSION_SAVED_INCOMPLETE))},
-        {.kind = EVD_VALUE_UUID, .uuid = rules->form->base.id}};
-    struct evd_scan scan = {.index = EVD_INDEX_sessions_of_author,
-                            .equal = equal,
-                            .equal_count = 3,
-                            .limit = (size_t)rules->settings->max_unfinished + 1};
+        {.kind = EVD_VALUE_UUID, .uuid = form}};
+    struct evd_scan scan = {
+        .index = EVD_INDEX_sessions_of_author, .equal = equal, .equal_count = 3, .limit = SESSION_PAGE};
+    return evd_reader_scan_all(call, scan, ret_sessions);
+}
+
+/* Has the reviewer so many incomplete sessions that are not dormant? Reads their studies only if that is possible. */
+static bool has_unfinished(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules,
+                           size_t wanted) {
+    if (rules->form == NULL) return false;
     const struct evd_form_session *const *sessions;
-    size_t count = evd_reader_scan_all(call, scan, &sessions), unfinished = 0;
-    for (size_t i = 0; i < count; i++)
-        unfinished += !sessions[i]->is_set_aside;
-    return unfinished;
+    size_t count = evd_incomplete_sessions_read(call, reviewer, rules->form->base.id, &sessions);
+    for (size_t from = 0; wanted > 0 && from + wanted <= count; from += SESSION_PAGE) {
+        const struct evd_study *studies[SESSION_PAGE];
+        size_t page = count - from < SESSION_PAGE ? count - from : SESSION_PAGE;
+        for (size_t i = 0; i < page; i++)
+            EVD_WANT(call, STUDY, sessions[from + i]->study, &studies[i]);
+        evd_reader_fetch(call);
+        for (size_t i = 0; i < page && wanted > 0; i++) {
+            if (sessions[from + i]->is_set_aside) continue;
+            const struct evd_study *study = evd_study_primary_read(call, studies[i]);
+            wanted -=
+                !evd_session_is_dormant(rules->workflow, rules->form->base.id, study, reviewer, evd_call_arena(call));
+        }
+    }
+    return wanted == 0;
 }
 
 static bool is_live(const struct evd_call *call, const struct evd_claim *claim) {
@@ -39,18 +57,14 @@ static bool is_at_limit(struct evd_call *call, const struct evd_workload *worklo
     for (size_t i = 0; i < workload->claimed_count; i++) {
         const struct evd_study *study = workload->claimed[i];
         if (evd_uuid_equal(study->base.id, call->ids.study)) continue;
-        /* A corrected vote can take a claimed study out of the stage. The reviewer cannot finish it then. */
-        if (evd_screening_excluded_by_others(study, rules->profile, reviewer, evd_call_arena(call))) continue;
-        if (!evd_uuid_is_nil(settings->requires_include) &&
-            !evd_screening_includes(study, rules->required, evd_call_arena(call)))
-            continue;
+        if (evd_work_is_dormant(rules, study, reviewer, evd_call_arena(call))) continue;
         held += is_live(call, evd_claim_find(study, settings->form, reviewer)) ||
                 is_live(call, evd_claim_find(study, settings->profile, reviewer));
     }
     /* Claims that pile up in a dependent stage must leave room for screening. */
     if (held >= EVD_LIMIT_REVIEWER_CLAIMS / 4) return true;
-    return settings->max_unfinished > 0 &&
-           held + unfinished_sessions(call, reviewer, rules) >= (size_t)settings->max_unfinished;
+    size_t limit = (size_t)settings->max_unfinished;
+    return limit > 0 && (held >= limit || has_unfinished(call, reviewer, rules, limit - held));
 }
 
 struct evd_workload evd_workload_read(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules) {

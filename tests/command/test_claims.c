@@ -379,7 +379,8 @@ START_TEST(verify_finds_a_lost_pool_entry_and_a_changed_vote) {
     imports_expect_sound(&imports);
     evd_arena_init(&arena, EVD_MIB);
     struct evd_study *study = BEHIND_READ(&house, study, ids.study, &arena);
-    study->summary->profiles.items[0].votes.items[0].verdict = evd_name_of(EVD_VERDICT_INCLUDE);
+    struct evd_name *verdict = &study->summary->profiles.items[0].votes.items[0].verdict;
+    *verdict = evd_name_of(verdict->value == EVD_VERDICT_INCLUDE ? EVD_VERDICT_EXCLUDE : EVD_VERDICT_INCLUDE);
     BEHIND_REPLACE(&house, study, study);
     expect_finding("a vote equal to decision");
     expect_finding("the outcome that the votes give");

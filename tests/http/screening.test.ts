@@ -260,6 +260,7 @@ test('evidencectl manages profiles, batches, claims and conflicts', async () => 
   assert.match(ctl('profile list'), /Title and abstract/);
   assert.equal(ctl(`batch open ${stage} ${review.studies[0]} --reviewer ${ada.id}`), '1 opened');
   assert.match(ctl(`batch open ${stage} --count 5000`), /batchOpening succeeded\s+changed:? +2\n/);
+  assert.equal(ctl(`batch open ${stage} --all`), 'all opened');
   const study = (await screening.next(ada)).study!;
   assert.ok(ctl(`claim list ${stage}`).includes(ada.id));
   ctl(`claim release ${stage} --study ${study} --reviewer ${ada.id}`);

@@ -61,7 +61,7 @@ test('completion lists what blocks it, and can be forced', async () => {
     const { refusal, result } = await posted(admin, `${stage}/complete`, { dryRun });
     assert.deepEqual([refusal, result.blockerCount, result.belowTarget, (await admin.get(stage)).json.status], ['NotReady', 3, 4, 'Active']);
     assert.deepEqual(Object.fromEntries(result.blockers.map((one: any) => [one.kind, one.studyId])), { claim: claimed, incomplete, draft: drafted });
-    assert.deepEqual((await admin.get(`${stage}/readiness`)).json, { status: 'Active', ready: false, belowTarget: 4, blockerCount: 3, blockers: result.blockers });
+    assert.deepEqual((await admin.get(`${stage}/readiness`)).json, { status: 'Active', ready: false, belowTarget: 4, unopened: 0, arrivals: 0, blockerCount: 3, blockers: result.blockers });
   }
   assert.equal((await posted(admin, `${stage}/complete`, { force: true })).status, 'succeeded');
   assert.deepEqual([(await admin.get(`${stage}/claims`)).json.items, (await read(review, '/fences')).items], [[], []]);

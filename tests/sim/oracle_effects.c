@@ -2,6 +2,8 @@
 #include "oracle.h"
 
 #include "evidenced/domain/progress.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 /* The summaries are checked against sessions and decisions in oracle_workflow.c. */
 static void subtract_study(struct sim *sim, struct evd_stage_totals *totals,
@@ -40,12 +42,19 @@ static void check_reviewer(struct sim *sim, const struct evd_stage_totals *total
 
 static void check_statistics(struct sim *sim, const struct evd_settings_version *settings) {
     struct evd_arena *arena = &sim->oracle->arena;
+    struct evd_workflow workflow = {0};
+    SIM_EACH(sim, STAGE, stage, stage) {
+        evd_uuid id = evd_settings_version_id(stage->base.project_id, stage->base.id, stage->settings_seq);
+        struct evd_stage_rules other = {.settings = sim_find(sim, EVD_IN_SETTINGS_VERSION, id)};
+        workflow.stages = evd_list_put(arena, workflow.stages, &workflow.count, sizeof other, NULL, &other);
+    }
+    const struct evd_stage_rules rules = {.workflow = &workflow, .settings = settings};
     struct evd_stage_totals *totals =
-        evd_totals_resume(sim_find(sim, EVD_IN_STAGE_TOTALS, settings->stage), settings, arena);
+        evd_totals_resume(sim_find(sim, EVD_IN_STAGE_TOTALS, settings->stage), &rules, arena);
     if (!evd_totals_are_complete(totals)) return;
     SIM_EACH(sim, PENDING_PROGRESS, pending_progress, pending) {
         for (size_t i = 0; i < pending->entries.count; i++)
-            evd_totals_apply(totals, settings, &pending->entries.items[i], arena);
+            evd_totals_apply(totals, &rules, &pending->entries.items[i], arena);
     }
     SIM_EACH(sim, STUDY, study, study) {
         subtract_study(sim, totals, settings, study);

@@ -102,7 +102,7 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_get_import_source, 0, 3, NULL);
     step(run, &evd_command_list_impact, 0, 3, NULL);
     run->ids.operation = evd_uuid_nil();
-    step(run, &evd_command_set_retrieval, 1, 6, screening_body(&evd_command_set_retrieval));
+    step(run, &evd_command_set_retrieval, 1, 14, screening_body(&evd_command_set_retrieval));
     step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'duplicates','count':1}"));
     step(run, &evd_command_list_external_steps, 0, 3, NULL);
     step(run, &evd_command_get_flow, 0, 14, NULL);
@@ -127,7 +127,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_skip_study, 1, 12, NULL);
     step(&run, &evd_command_release_claim, 0, 15, json_of("{'reviewerId':%s}", quote(person(2)).text));
     step(&run, &evd_command_list_pool_events, 0, 4, NULL);
-    step(&run, &evd_command_get_pool_history, 0, 7, NULL);
+    step(&run, &evd_command_get_pool_history, 0, 9, NULL);
     step(&run, &evd_command_decide, 2, 16, json_of("{'profileVersion':1,'decision':'exclude'}"));
     struct quoted first = quote(imports_id(&run.last, "decisionId")), stage = quote(run.ids.stage);
     step(&run, &evd_command_complete_and_decide, 1, 31, json_of(COMPLETE_AND_DECIDE, stage.text));
@@ -135,14 +135,14 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     struct quoted base =
         quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));
     step(&run, &evd_command_duplicate_unit, 1, 29, json_of(DUPLICATE, stage.text, base.text));
-    step(&run, &evd_command_list_work, 1, 6, NULL);
-    step(&run, &evd_command_list_conflicts, 0, 5, NULL);
+    step(&run, &evd_command_list_work, 1, 10, NULL);
+    step(&run, &evd_command_list_conflicts, 0, 9, NULL);
     step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
     step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
-    step(&run, &evd_command_get_progress, 0, 6, NULL);
+    step(&run, &evd_command_get_progress, 0, 9, NULL);
     step(&run, &evd_command_rebuild_progress, 0, 5, NULL);
     json_t *notice = json_array_get(json_object_get(step(&run, &evd_command_list_inbox, 2, 4, NULL)->body, "items"), 0);
     step(&run, &evd_command_mark_read, 2, 3, json_of("{'ids':['%s']}", text_of(&(struct reply){.body = notice}, "id")));

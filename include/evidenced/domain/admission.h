@@ -8,8 +8,9 @@
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
 
-/* A stage with the definitions in force. All but the first two may be NULL. */
+/* A stage with the definitions in force. All but the first three may be NULL. */
 struct evd_stage_rules {
+    const struct evd_workflow *workflow; /* that it is part of */
     const struct evd_stage *stage;
     const struct evd_settings_version *settings;
     const struct evd_form *form;
@@ -39,8 +40,19 @@ evd_uuid evd_slot_scope(struct evd_slot slot);
 /** Has the reviewer saved a session that is not withdrawn, or cast a vote that counts? */
 bool evd_slot_is_filled_by(struct evd_slot slot, const struct evd_study *study, evd_uuid reviewer);
 
-/** Is the study in the stage's pool: included by the required profile, and in an open batch or granted to somebody? */
+/** Is the study in the stage's pool: is its position `open`? */
 bool evd_stage_holds(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena);
+
+/**
+ * Is the reviewer's claim or unfinished session in this stage dormant? An exclusion by the stage's own profile counts
+ * only if the reviewer did not vote for it, because it would otherwise reveal a colleague's vote.
+ */
+bool evd_work_is_dormant(const struct evd_stage_rules *rules, const struct evd_study *study, evd_uuid reviewer,
+                         struct evd_arena *arena);
+
+/** Is the reviewer's session dormant in every stage that uses the form? True when no stage does. */
+bool evd_session_is_dormant(const struct evd_workflow *workflow, evd_uuid form, const struct evd_study *study,
+                            evd_uuid reviewer, struct evd_arena *arena);
 
 /** Does the stage offer only the studies that a batch or grant names? */
 bool evd_stage_is_batched(const struct evd_stage_rules *rules);
@@ -61,17 +73,26 @@ struct evd_outcome evd_slot_open(struct evd_slot slot, const struct evd_workflow
 /**
  * May a reviewer who has not filled the slot take it? `study` has a current summary and no lapsed claims.
  *
- * Returns EVD_OK or the first that holds: PublicationInProgress, StepLocked, Refused (notAssigned: outside the open
- * batches; reviewedTheStudy: an adjudicator), EnoughReviewers, AtCapacity.
+ * Returns EVD_OK or the first that holds: PublicationInProgress, StepLocked (by position), Refused (notAssigned:
+ * outside the open batches; reviewedTheStudy: an adjudicator), EnoughReviewers, AtCapacity.
  */
 struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study, evd_uuid reviewer, int64_t now_ms,
                              struct evd_arena *arena);
+
+/**
+ * Does an Include in this stage show that the full text was retrieved after all? A study that is only sought changes
+ * once it is Included, so that its status does not reveal a single vote.
+ */
+bool evd_include_retrieves(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena);
 
 evd_uuid evd_pool_entry_id(evd_uuid stage, evd_uuid study);
 
 /** What the study still needs in the stage. A stage with a profile and a form offers the form once it is Included. */
 struct evd_pool_entry *evd_pool_entry_of(const struct evd_stage_rules *rules, const struct evd_study *study,
                                          struct evd_arena *arena);
+
+/** Does the study need reviewers in the stage, whether or not a batch has opened it? */
+bool evd_stage_needs_work(const struct evd_stage_rules *rules, const struct evd_study *study, struct evd_arena *arena);
 
 /** Does the stored entry (NULL: none) say what the derived one does? */
 bool evd_pool_entry_matches(const struct evd_pool_entry *stored, const struct evd_pool_entry *derived);

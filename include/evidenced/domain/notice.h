@@ -7,7 +7,7 @@
 enum { EVD_MAIL_ADDRESS_BYTES = 254 };
 
 /** One static ASCII sentence without a full stop; a generic one for an unknown kind. */
-const char *evd_notice_message(struct evd_name kind);
+const char *evd_notice_message(const struct evd_notice_content *content);
 
 /** A plain ASCII local@domain, safe in an SMTP command and in a header. */
 bool evd_mail_address_is_valid(struct evd_text address);

@@ -57,7 +57,9 @@ enum evd_position evd_position_for_profile(const struct evd_workflow *workflow, 
 bool evd_position_inclusion_counts(const struct evd_workflow *workflow, evd_uuid profile,
                                    const struct evd_position_facts *facts, struct evd_arena *arena);
 
-/** evd_position_for_form and evd_position_for_profile of a stored study (NULL: gone). */
+/** evd_position_in_stage, evd_position_for_form and evd_position_for_profile of a stored study (NULL: gone). */
+enum evd_position evd_study_stage_position(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                           struct evd_arena *arena);
 enum evd_position evd_study_form_position(const struct evd_workflow *workflow, evd_uuid form,
                                           const struct evd_study *study, struct evd_arena *arena);
 enum evd_position evd_study_profile_position(const struct evd_workflow *workflow, evd_uuid profile,

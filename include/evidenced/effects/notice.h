@@ -25,6 +25,9 @@ void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd
 /** Notify every member who has the capability when the dispatcher reaches them. */
 void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum evd_capability capability);
 
+/** Tell every administrator, the caller too, that a study entered this Completed stage. Delivered once a day. */
+void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage);
+
 /** Delivered once, at the next midnight UTC, so that its time, order and id do not identify the command behind it. */
 void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person);
 

@@ -30,14 +30,14 @@ struct evd_pending evd_statistics_pending(struct evd_call *call, size_t limit);
 
 /** The stored totals (NULL: none) with the pending entries applied, as a mutable copy. */
 struct evd_stage_totals *evd_statistics_fold(struct evd_call *call, const struct evd_stage_totals *stored,
-                                             const struct evd_settings_version *settings, struct evd_pending pending);
+                                             const struct evd_stage_rules *rules, struct evd_pending pending);
 
 /** Read and count the next EVD_RECOUNT_STUDIES studies. All pending entries must have been applied. */
 void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *totals,
-                            const struct evd_settings_version *settings);
+                            const struct evd_stage_rules *rules);
 
 /** Counts every study in the call's snapshot, holding one batch in memory at a time. */
-struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_settings_version *settings);
+struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_stage_rules *rules);
 
 /** True if no stage needs pending records. Writing them anyway is harmless: the fold job deletes them. */
 bool evd_statistics_are_off(const struct evd_workflow *workflow);

@@ -10,4 +10,8 @@
  */
 void evd_study_event_write(struct evd_call *call, struct evd_study *study, struct evd_study_event event);
 
+/** In derive: set the retrieval status of a study, which the caller writes afterwards, and append that event. */
+void evd_study_retrieval_write(struct evd_call *call, struct evd_study *study, struct evd_name status,
+                               struct evd_text reason);
+
 #endif

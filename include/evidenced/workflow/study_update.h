@@ -14,7 +14,7 @@ enum { EVD_INDEXED_POOLS = 16 };
 struct evd_study_update {
     const struct evd_workflow *workflow;   /* empty for a Save that changes no session's state or standing */
     const struct evd_study *before;        /* as stored */
-    struct evd_study *study;               /* mutable; evaluated under the current definitions, without lapsed claims */
+    struct evd_study *study;               /* mutable; evaluated under the current definitions, without ended claims */
     bool stale;                            /* `before` was evaluated under older definitions */
     evd_uuid decision;                     /* the decision this command applied, for the outcome's history */
     const struct evd_pool_entry **entries; /* as stored, by stage of the workflow */
@@ -28,7 +28,10 @@ const struct evd_workflow *evd_workflow_read(struct evd_call *call);
 struct evd_study_update *evd_study_updates_read(struct evd_call *call, const struct evd_workflow *workflow,
                                                 const struct evd_study *const *studies, size_t count);
 
-/** Write `update->study`, a history entry for each changed outcome, and the pool entries. */
+/**
+ * Write `update->study`, a history entry for each changed outcome, and the pool entries. Ends the claims in stages that
+ * the study has left, and notifies administrators when it enters a Completed one.
+ */
 void evd_study_update_write(struct evd_call *call, const struct evd_study_update *update);
 
 /** Insert a new study and its pool entries. */

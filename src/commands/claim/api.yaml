@@ -54,7 +54,8 @@ operations:
     tag: Claims
     summary: List my work
     description: |
-      The caller's claims, and their sessions that are unfinished, have a draft or need updating.
+      The caller's claims, and their sessions that are unfinished, have a draft or need updating. Work on a study that has
+      left the stage, or on a form that no stage uses, is not listed.
       A page examines at most 500 sessions, so it can be short and still have a `next`.
     response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, formId: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, state: draft, hasDraft: true, needsUpdating: false}], next: null, claims: []}
   OpenBatch:
@@ -62,6 +63,7 @@ operations:
     summary: Open a batch, or grant studies to a reviewer
     description: |
       From its first batch or grant on, a stage admits new reviewers only to studies that were opened or granted to them.
+      `all` ends that until the next batch.
     request: {planVersion: 0, count: 1}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", planVersion: 1, studies: [5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f], more: false}
   GetPoolHistory:
@@ -87,7 +89,7 @@ enums:
     `allTaken`: other reviewers hold the rest. `onlySkipped`: the caller skipped the rest. `updating`: a definition or
     study is changing; retry shortly. `searching`: the search reached its limit for one request; request again with a new
     key. `limitReached`: the caller has too many unfinished studies. `notPublished`: the stage has no published form or
-    profile. `stageCompleted`: the stage is closed.
+    profile. `stageCompleted`: the stage is closed, or the rest also belong to the completed stage `completedStageId`.
 
 types:
   pool_history_view:
@@ -136,11 +138,12 @@ types:
     members:
       kind: "What was done."
       studies: "The studies it applied to."
+      all: "It opened every study, which ended batching."
       actorId: "The administrator."
   pool_event_page:
     description: "One page of the pool ledger."
     members:
-      planVersion: "The number of batches and grants so far. At 0 every study is open."
+      planVersion: "The number of batches and grants so far. At 0, and after a batch with `all`, every study is open."
   next_request:
     description: "Options for choosing a study."
     members:
@@ -152,6 +155,8 @@ types:
       study: "The study's id."
       claim: "The caller's claim on it."
       reason: "Present when `study` is null."
+      completedStageId: "With `stageCompleted` in an active stage: the completed stage that shares its profile or form."
+      ownWorkLeft: "A study waits only for the caller to finish their session. ListWork lists it."
   claim_request:
     description: "The page that holds a claim."
     members:
@@ -168,11 +173,12 @@ types:
     members:
       claim: "Null: the reviewer holds none."
   open_batch_request:
-    description: "The studies to open: a count or a list."
+    description: "The studies to open: a count, a list, or all."
     members:
       planVersion: "As the pool ledger or the previous batch returned it; 0 at first."
       count: "Open a random sample of this size. More than 1,000 are opened by an operation."
       studies: "Open these studies."
+      all: "Open every study to everybody, also those that arrive later. The next batch or grant restricts the stage again."
       reviewerId: "Grant them to this reviewer only."
   open_batch_receipt:
     description: "What was opened."

@@ -1,6 +1,6 @@
 /* Batches, which open studies to every reviewer of a stage, and grants, which open them to one. */
 #include "commands/claim/claim.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/operation/phase.h"
 
 enum { SCAN_PAGE = 250, MOST_SCANNED = 2000, STEP_STUDIES = 200 };
@@ -27,13 +27,12 @@ static void choose(struct evd_call *call, struct batch *state, const struct evd_
 
 /* Random keys make any run of the index a random sample. At the end of the index the next batch starts over. */
 static void choose_sample(struct evd_call *call, struct batch *state, size_t wanted) {
-    const struct evd_profile *required = state->rules->required;
     bool from_start = state->pool->batch_key == 0;
     for (size_t scanned = 0; scanned < MOST_SCANNED; scanned += SCAN_PAGE) {
         const struct evd_study *const *studies;
         size_t count = evd_pool_scan(call, NULL, state->pool->batch_key, SCAN_PAGE, &studies);
         for (size_t i = 0; i < count; i++) {
-            if (required == NULL || evd_screening_includes(studies[i], required, evd_call_arena(call)))
+            if (evd_position_counts(evd_study_stage_position(state->rules, studies[i], evd_call_arena(call))))
                 choose(call, state, studies[i]);
             state->pool->batch_key = studies[i]->random_key;
             if (state->ids.count < wanted) continue;
@@ -106,7 +105,8 @@ static struct evd_outcome batch_refuse(struct evd_call *call) {
     if (outcome.code != EVD_OK) return outcome;
     if (request->plan_version != state->pool->batch_seq)
         return evd_stale_number(call, "batchPlan", request->plan_version, state->pool->batch_seq);
-    if ((request->count == 0) == (request->studies.count == 0))
+    if ((request->count > 0) + (request->studies.count > 0) + request->opens_all != 1 ||
+        (request->opens_all && !evd_uuid_is_nil(request->reviewer)))
         return evd_invalid(call, "/count", EVD_ERROR_COUNT_OR_STUDIES);
     for (size_t i = 0; i < request->studies.count; i++)
         if (!evd_study_is_there(state->named[i]))
@@ -153,6 +153,7 @@ static struct evd_outcome step_refuse(struct evd_call *call, struct evd_phase_st
 static bool step_derive(struct evd_call *call, struct evd_phase_step *step) {
     const struct batch *state = step->reads;
     struct evd_operation *operation = step->operation;
+    if (!evd_stage_is_batched(state->rules)) return true; /* every study was opened meanwhile */
     open_chosen(call, state, operation->visited == 0);
     operation->visited += (int64_t)state->ids.count;
     operation->result->changed = operation->visited;
@@ -175,7 +176,13 @@ static void batch_derive(struct evd_call *call) {
     const struct evd_open_batch_request *request = call->request;
     const struct batch *state = call->state;
     state->pool->batch_seq++;
+    if (request->opens_all) state->pool->all_opened_seq = state->pool->batch_seq;
     open_chosen(call, state, true);
+    if (request->opens_all)
+        evd_pool_log(call,
+                     (struct evd_pool_event){
+                         .stage = call->ids.stage, .kind = evd_name_of(EVD_POOL_BATCH_OPENED), .opens_all = true},
+                     true);
     struct evd_open_batch_receipt receipt = {.command_id = call->command_id,
                                              .stamp = call->stamp,
                                              .plan_version = state->pool->batch_seq,

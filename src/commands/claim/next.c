@@ -6,7 +6,8 @@
  * Until the entries are filled under the current definitions, the same walk derives them from the studies index.
  */
 #include "commands/claim/claim.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/standing.h"
+#include "evidenced/domain/task.h"
 
 /* One call's work, in pool entries read. */
 enum { BUDGET = 16384, STUDY_COST = 16, CANDIDATE_COST = 256, FIRST_PAGE = 4, LARGEST_PAGE = 256 };
@@ -17,7 +18,9 @@ struct next {
     struct evd_workload workload;
     struct evd_pool_cursor cursor;
     size_t spent;
-    bool needs_fill;
+    const struct evd_form_session *const *incomplete; /* the caller's */
+    size_t incomplete_count;
+    bool needs_fill, has_read_incomplete;
     struct evd_study_update *found;
     struct evd_slot slot;
     enum evd_empty_reason reason;
@@ -36,8 +39,7 @@ static enum evd_outcome_code try_study(struct evd_call *call, struct next *state
 static void resume_claim(struct evd_call *call, struct next *state) {
     for (size_t i = 0; i < state->workload.claimed_count && state->found == NULL; i++) {
         const struct evd_study *study = state->workload.claimed[i];
-        if (evd_screening_excluded_by_others(study, state->rules->profile, call->caller, evd_call_arena(call)))
-            continue;
+        if (evd_work_is_dormant(state->rules, study, call->caller, evd_call_arena(call))) continue;
         const struct evd_claim *claim = evd_claim_find(study, state->rules->settings->profile, call->caller);
         if (claim == NULL) claim = evd_claim_find(study, state->rules->settings->form, call->caller);
         if (claim != NULL) (void)try_study(call, state, study, (enum evd_slot_kind)claim->kind.value);
@@ -52,14 +54,44 @@ static void prefetch_entries(struct evd_call *call, const struct evd_workflow *w
             EVD_WANT(call, POOL_ENTRY, evd_pool_entry_id(workflow->stages[i].stage->base.id, study), unused);
 }
 
+static bool is_incomplete(struct evd_call *call, struct next *state, evd_uuid study) {
+    if (!state->has_read_incomplete)
+        state->incomplete_count =
+            evd_incomplete_sessions_read(call, call->caller, state->rules->settings->form, &state->incomplete);
+    state->has_read_incomplete = true;
+    for (size_t i = 0; i < state->incomplete_count; i++)
+        if (evd_uuid_equal(state->incomplete[i]->study, study)) return true;
+    return false;
+}
+
+/* Would a study that the caller has worked on meet its target if they finished their session? */
+static bool waits_for_caller(struct evd_call *call, struct next *state, const struct evd_pool_entry *entry) {
+    if (entry->kind.value != EVD_SLOT_FORM) return false;
+    /* With a free slot, reading every study that the caller has completed would cost too much. */
+    if (entry->open_at != INT64_MAX && !is_incomplete(call, state, entry->study)) return false;
+    const struct evd_study *study;
+    state->spent += STUDY_COST;
+    EVD_WANT(call, STUDY, entry->study, &study);
+    evd_reader_fetch(call);
+    const struct evd_form *form = state->rules->form;
+    if (study == NULL || !evd_slot_is_filled_by((struct evd_slot){state->rules, EVD_SLOT_FORM}, study, call->caller))
+        return false;
+    const struct evd_summary_member *own = evd_task_reviewer(study, form->base.id, call->caller);
+    return !evd_standing_qualifies((enum evd_standing)own->standing.value) &&
+           evd_summary_find(study->summary, form->base.id)->qualifying + 1 >= form->capacity->target;
+}
+
 /* Sets state->found, or returns why the entry is not for the caller. */
 static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state, const struct evd_pool_entry *entry) {
     const struct evd_next_request *request = call->request;
     const struct evd_study *study;
     if (entry->random_key == 0) return EVD_EMPTY_POOL;
-    if (evd_uuids_contain(entry->reviewers, call->caller) ||
-        (entry->only_for.count > 0 && !evd_uuids_contain(entry->only_for, call->caller)))
-        return EVD_EMPTY_NEEDS_OTHERS;
+    if (evd_uuids_contain(entry->reviewers, call->caller)) {
+        if (!waits_for_caller(call, state, entry)) return EVD_EMPTY_NEEDS_OTHERS;
+        state->cursor.has_own_work = true;
+        return EVD_EMPTY_POOL;
+    }
+    if (entry->only_for.count > 0 && !evd_uuids_contain(entry->only_for, call->caller)) return EVD_EMPTY_NEEDS_OTHERS;
     if (entry->open_at > call->now_ms) return EVD_EMPTY_ALL_TAKEN;
     if (!request->include_skipped && evd_uuids_contain(entry->skipped_by, call->caller)) return EVD_EMPTY_ONLY_SKIPPED;
     state->spent += CANDIDATE_COST;
@@ -68,7 +100,13 @@ static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state
     evd_reader_fetch(call);
     enum evd_outcome_code code = try_study(call, state, study, (enum evd_slot_kind)entry->kind.value);
     if (evd_outcome_entry_of(code)->retryable) return EVD_EMPTY_UPDATING;
+    if (code == EVD_STAGE_COMPLETED) return EVD_EMPTY_STAGE_COMPLETED;
     return code == EVD_AT_CAPACITY ? EVD_EMPTY_ALL_TAKEN : EVD_EMPTY_POOL;
+}
+
+/* Of the reasons met in a lap, the highest is reported. A retry comes before reopening a stage. */
+static int rank_of(int reason) {
+    return reason == EVD_EMPTY_UPDATING ? EVD_EMPTY_STAGE_COMPLETED + 1 : reason;
 }
 
 static struct evd_pool_cursor cursor_at(evd_uuid stage, int64_t key) {
@@ -104,7 +142,7 @@ static bool search(struct evd_call *call, struct next *state) {
             int64_t key = filled ? entry->random_key : ((const struct evd_study *)records[i])->random_key;
             if (cursor->wrapped && key > cursor->origin) return true;
             int reason = (int)try_entry(call, state, entry);
-            if (reason > cursor->reason.value) cursor->reason = evd_name_of(reason);
+            if (rank_of(reason) > rank_of(cursor->reason.value)) cursor->reason = evd_name_of(reason);
             cursor->key = key;
             state->spent += filled ? 1 : STUDY_COST;
             if (state->found != NULL || state->spent >= BUDGET) return state->found != NULL;
@@ -158,6 +196,17 @@ static void move_cursor(struct evd_call *call, const struct next *state) {
     EVD_LIST_PUT(evd_call_arena(call), queue->cursors, old, &cursor);
 }
 
+/* The Completed stage, other than this one, that shares its profile or form; nil if there is none. */
+static evd_uuid completed_sibling(const struct evd_stage_rules *rules) {
+    for (size_t i = 0; i < rules->workflow->count && rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        bool shares = (rules->profile != NULL && other->profile == rules->profile) ||
+                      (rules->form != NULL && other->form == rules->form);
+        if (shares && other->stage->status.value == EVD_STAGE_STATUS_COMPLETED) return other->stage->base.id;
+    }
+    return evd_uuid_nil();
+}
+
 static void next_derive(struct evd_call *call) {
     const struct evd_next_request *request = call->request;
     const struct next *state = call->state;
@@ -168,6 +217,8 @@ static void next_derive(struct evd_call *call) {
         evd_study_update_write(call, state->found);
     } else {
         receipt.reason = evd_name_of(state->reason);
+        receipt.has_own_work = state->cursor.has_own_work;
+        if (state->reason == EVD_EMPTY_STAGE_COMPLETED) receipt.completed_stage = completed_sibling(state->rules);
     }
     move_cursor(call, state);
     evd_workload_write(call, &state->workload, receipt.study);

@@ -8,8 +8,9 @@
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/study_update.h"
 
-/* The claims taken through the path's stage; without a stage, the caller's own. */
+/* The claims taken through the path's stage. */
 static void show_claimed(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_study *study = (const struct evd_study *)record;
     const struct evd_canonical_summary *summary = evd_summary_of(study);
@@ -19,8 +20,7 @@ static void show_claimed(struct evd_call *call, const struct evd_record *record,
     view->claims.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claim_view, summary->claims.count);
     for (size_t i = 0; i < summary->claims.count; i++) {
         const struct evd_claim *claim = &summary->claims.items[i];
-        if (evd_uuid_is_nil(call->ids.stage) ? evd_uuid_equal(claim->reviewer, call->caller)
-                                             : evd_uuid_equal(claim->route_stage, call->ids.stage))
+        if (evd_uuid_equal(claim->route_stage, call->ids.stage))
             view->claims.items[view->claims.count++] = *evd_claim_view_of(call, study, claim);
     }
 }
@@ -75,6 +75,7 @@ static void events_derive(struct evd_call *call) {
         const struct evd_pool_event *event = (const struct evd_pool_event *)state->page.records[i];
         view.items.items[view.items.count++] = (struct evd_pool_event_view){.kind = event->kind,
                                                                             .studies = event->studies,
+                                                                            .opens_all = event->opens_all,
                                                                             .reviewer = event->reviewer,
                                                                             .actor = event->actor,
                                                                             .at = event->at};
@@ -100,7 +101,8 @@ struct work {
         const struct evd_study *study; /* read only for rows that are shown */
         struct evd_work_view view;
     } rows[EVD_LIMIT_PAGE];
-    const struct evd_study *const *claimed;
+    const struct evd_workflow *workflow;
+    const struct evd_study_update *claimed; /* evaluated, so without the claims that have ended */
     size_t claimed_count;
 };
 
@@ -128,10 +130,13 @@ static void work_read(struct evd_call *call) {
     EVD_WANT(call, REVIEWER_QUEUE, evd_membership_id(call->ids.project, call->caller), &queue);
     state->page = (struct evd_page_scan){
         .order = &by_state, .equal = caller, .equal_count = 1, .limit = EVD_LIMIT_PAGE, .descending = true};
-    evd_reader_fetch(call);
+    state->workflow = evd_workflow_read(call);
     evd_page_read(call, &state->page);
-    if (call->page.cursor.bytes == NULL)
-        state->claimed_count = evd_claimed_studies_read(call, queue, call->caller, &state->claimed);
+    if (call->page.cursor.bytes == NULL) {
+        const struct evd_study *const *claimed;
+        state->claimed_count = evd_claimed_studies_read(call, queue, call->caller, &claimed);
+        state->claimed = evd_study_updates_read(call, state->workflow, claimed, state->claimed_count);
+    }
     for (size_t i = 0; i < state->page.count; i++) {
         EVD_WANT(call, FORM, session_at(state, i)->form, &state->rows[i].form);
         EVD_WANT(call, SESSION_DRAFT, session_at(state, i)->base.id, &state->rows[i].draft);
@@ -159,17 +164,33 @@ static void work_read(struct evd_call *call) {
         state->rows[i].study = evd_study_primary_read(call, state->rows[i].study);
 }
 
+/* False when the caller has no claim left on the study that they can use. */
+static bool show_own_claims(struct evd_call *call, const struct evd_study_update *update,
+                            struct evd_claimed_study_view *view) {
+    const struct evd_canonical_summary *summary = evd_summary_of(update->study);
+    *view = (struct evd_claimed_study_view){.study = update->study->base.id, .title = update->study->title};
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        const struct evd_stage_rules *rules = evd_workflow_stage(update->workflow, claim->route_stage);
+        if (evd_uuid_equal(claim->reviewer, call->caller) && rules != NULL &&
+            !evd_work_is_dormant(rules, update->study, call->caller, evd_call_arena(call)))
+            EVD_LIST_PUT(evd_call_arena(call), view->claims, NULL, evd_claim_view_of(call, update->study, claim));
+    }
+    return view->claims.count > 0;
+}
+
 static void work_derive(struct evd_call *call) {
     struct work *state = call->state;
     struct evd_work_page view = {
         .items = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_work_view, state->page.count), 0},
-        .claims = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claimed_study_view, state->claimed_count),
-                   state->claimed_count}};
+        .claims = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claimed_study_view, state->claimed_count), 0}};
     for (size_t i = 0; i < state->claimed_count; i++)
-        show_claimed(call, &state->claimed[i]->base, i, &view.claims.items[i]);
+        if (show_own_claims(call, &state->claimed[i], &view.claims.items[view.claims.count])) view.claims.count++;
     for (size_t i = 0; i < state->page.count; i++) {
-        if (!evd_study_is_there(state->rows[i].study) ||
-            !evd_study_counts_session(state->rows[i].study, session_at(state, i)))
+        const struct evd_study *study = state->rows[i].study;
+        if (!evd_study_is_there(study) || !evd_study_counts_session(study, session_at(state, i)) ||
+            evd_session_is_dormant(state->workflow, state->rows[i].view.form, study, call->caller,
+                                   evd_call_arena(call)))
             continue;
         state->rows[i].view.study = state->rows[i].study->base.id;
         state->rows[i].view.title = state->rows[i].study->title;

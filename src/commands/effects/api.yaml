@@ -103,6 +103,7 @@ types:
     members:
       id: The notice's id.
       kind: What happened.
+      arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
       message: The kind as an English sentence.
       subjectId: The stage, form, profile, query, change request or operation concerned.
       at: When it reached the inbox.

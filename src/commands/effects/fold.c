@@ -28,10 +28,10 @@ static void fold_read(struct evd_call *call) {
     fold->again = fold->pending.more;
     for (size_t i = 0; i < workflow->count; i++) {
         if (workflow->stages[i].stage->fold_off) continue;
-        const struct evd_settings_version *settings = workflow->stages[i].settings;
-        struct evd_stage_totals *totals = evd_statistics_fold(call, stored[i], settings, fold->pending);
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        struct evd_stage_totals *totals = evd_statistics_fold(call, stored[i], rules, fold->pending);
         bool recounts = !fold->again && !evd_totals_are_complete(totals); /* one stage per run */
-        if (recounts) evd_statistics_recount(call, totals, settings);
+        if (recounts) evd_statistics_recount(call, totals, rules);
         fold->again |= recounts;
         /* Even unchanged totals are written with a fold, so that it conflicts with another daemon's recount. */
         if (recounts || fold->pending.count > 0) fold->changed[fold->count++] = totals;

@@ -53,7 +53,8 @@ static void inbox_derive(struct evd_call *call) {
         view.items.items[i] =
             (struct evd_notice_view){.id = item->base.id,
                                      .kind = item->content->kind,
-                                     .message = evd_text_from(evd_notice_message(item->content->kind)),
+                                     .message = evd_text_from(evd_notice_message(item->content)),
+                                     .is_arrival = item->content->is_arrival,
                                      .subject = item->content->subject,
                                      .study = item->content->study,
                                      .at = item->at,

@@ -1,34 +1,29 @@
 /* A stage's progress: the folded totals plus what is still pending. */
 #include "commands/support.h"
 #include "evidenced/effects/statistics.h"
-#include "evidenced/records/keys.h"
+#include "evidenced/workflow/study_update.h"
 
 struct progress {
-    const struct evd_settings_version *settings;
+    const struct evd_stage_rules *rules;
     struct evd_stage_totals *totals;
     bool complete, fold_off;
 };
 
 static void progress_read(struct evd_call *call) {
     struct progress *state = EVD_CALL_STATE(call, progress);
-    const struct evd_stage *stage;
     const struct evd_stage_totals *stored;
-    EVD_WANT(call, STAGE, call->ids.stage, &stage);
     EVD_WANT(call, STAGE_TOTALS, call->ids.stage, &stored);
-    evd_reader_fetch(call);
-    if (stage == NULL) return;
-    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage->base.id, stage->settings_seq),
-             &state->settings);
+    state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
+    if (state->rules == NULL) return;
     struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
-    if (state->settings == NULL) return;
-    if (stage->fold_off) {
-        state->totals = evd_statistics_count(call, state->settings);
+    if (state->rules->stage->fold_off) {
+        state->totals = evd_statistics_count(call, state->rules);
         state->complete = state->fold_off = true;
         return;
     }
-    state->totals = evd_statistics_fold(call, stored, state->settings, pending);
+    state->totals = evd_statistics_fold(call, stored, state->rules, pending);
     if (pending.more) return;
-    if (!evd_totals_are_complete(state->totals)) evd_statistics_recount(call, state->totals, state->settings);
+    if (!evd_totals_are_complete(state->totals)) evd_statistics_recount(call, state->totals, state->rules);
     state->complete = evd_totals_are_complete(state->totals);
 }
 
@@ -47,12 +42,13 @@ static void blind(struct evd_stage_progress *view, struct evd_arena *arena) {
 static void progress_derive(struct evd_call *call) {
     const struct progress *state = call->state;
     const struct evd_stage_totals *totals = state->totals;
-    struct evd_stage_progress view = {.complete = state->complete,
-                                      .fold_off = state->fold_off,
-                                      .studies = totals->studies,
-                                      .screening = evd_uuid_is_nil(state->settings->profile) ? NULL : totals->screening,
-                                      .extraction = evd_uuid_is_nil(state->settings->form) ? NULL : totals->extraction,
-                                      .reviewers = {totals->reviewers.items, 0}};
+    struct evd_stage_progress view = {
+        .complete = state->complete,
+        .fold_off = state->fold_off,
+        .studies = totals->studies,
+        .screening = evd_uuid_is_nil(state->rules->settings->profile) ? NULL : totals->screening,
+        .extraction = evd_uuid_is_nil(state->rules->settings->form) ? NULL : totals->extraction,
+        .reviewers = {totals->reviewers.items, 0}};
     if (view.screening != NULL && !evd_view_sees_others(call)) blind(&view, evd_call_arena(call));
     /* Not reconcilers: these rows could reveal who wrote a candidate. */
     bool sees_others = evd_authority_has(call->membership, EVD_CAN_ADMINISTER);

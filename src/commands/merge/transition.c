@@ -1,6 +1,7 @@
 #include "commands/merge/transition.h"
 
 #include "evidenced/domain/draft.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
@@ -139,17 +140,25 @@ static struct evd_outcome busy(struct evd_call *call, const struct evd_study *st
 }
 
 static struct evd_outcome refuse_busy(struct evd_call *call, const struct evd_merge *merge,
-                                      const struct evd_study *study) {
+                                      const struct evd_study_update *update) {
+    const struct evd_study *study = update->study;
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     if (study->bulk_lock != NULL || study->removed != NULL) return evd_study_refuse_locked(call, study);
-    if (summary->claims.count > 0) return busy(call, study, "a claim by reviewer", summary->claims.items->reviewer);
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        const struct evd_stage_rules *rules = evd_workflow_stage(update->workflow, claim->route_stage);
+        if (rules == NULL || !evd_work_is_dormant(rules, study, claim->reviewer, merge->arena))
+            return busy(call, study, "a claim by reviewer", claim->reviewer);
+    }
     for (size_t i = 0; i < merge->session_count; i++) {
         const struct evd_merge_session *session = &merge->sessions[i];
-        if (evd_study_counts_session(study, session->head) && evd_draft_places(session->draft->content) > 0)
+        if (evd_study_counts_session(study, session->head) && evd_draft_places(session->draft->content) > 0 &&
+            !evd_session_is_dormant(update->workflow, session->head->form, study, session->head->author, merge->arena))
             return busy(call, study, "an unsaved draft by reviewer", session->head->author);
     }
     for (size_t i = 0; i < summary->tasks.count; i++) {
         const struct evd_gold_task *task = &summary->tasks.items[i];
+        if (!evd_position_counts(evd_study_form_position(update->workflow, task->form, study, merge->arena))) continue;
         if (evd_editor_claim_excludes(task->claim, evd_uuid_nil(), call->now_ms) ||
             evd_assignment_is_live(task->assignment, call->now_ms) || task->review != NULL || task->queries.count > 0)
             return busy(call, study, "a reconciliation or query in progress on form", task->form);
@@ -168,7 +177,7 @@ static struct evd_outcome refuse_completed(struct evd_call *call, const struct e
         const struct evd_stage_rules *rules = &update->workflow->stages[i];
         evd_uuid profile = rules->settings->profile, form = rules->settings->form;
         if (rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED ||
-            !evd_stage_holds(rules, update->study, evd_call_arena(call)))
+            !evd_position_counts(evd_study_stage_position(rules, update->study, evd_call_arena(call))))
             continue;
         if (final_result(update->before, profile) == final_result(update->study, profile) &&
             evd_uuid_equal(evd_task_fingerprint(update->before, form), evd_task_fingerprint(update->study, form)))
@@ -190,7 +199,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *
                                 .prefer_duplicate = transition->order.prefer_duplicate};
     struct evd_outcome outcome = read_work(call, transition);
     for (size_t i = 0; i < transition->count && outcome.code == EVD_OK; i++)
-        outcome = refuse_busy(call, merge, transition->updates[i].study);
+        outcome = refuse_busy(call, merge, &transition->updates[i]);
     if (outcome.code != EVD_OK || transition->count == 1) return outcome;
     merge->primary = transition->updates[1].study;
     if (transition->order.kind.value == EVD_STUDY_SPLIT) evd_merge_reverse(merge);

@@ -4,6 +4,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/workflow/study_event.h"
+#include "evidenced/workflow/study_update.h"
 
 #define REPORT_COMMAND(command_name, command_path, capability, request_type)                                           \
     .name = (command_name), .method = EVD_COMMAND_POST, .path = (command_path), .needs = (capability),                 \
@@ -43,17 +44,20 @@ const struct evd_command evd_command_set_import_source = {
 /* Retrieval. */
 
 static void retrieval_read(struct evd_call *call) {
-    EVD_WANT(call, STUDY, call->ids.study, &call->state);
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, call->ids.study, &study);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    if (evd_study_is_there(study)) call->state = evd_study_updates_read(call, workflow, &study, 1);
 }
 
 static struct evd_outcome retrieval_refuse(struct evd_call *call) {
     const struct evd_retrieval_request *request = call->request;
-    const struct evd_study *study = call->state;
+    const struct evd_study_update *update = call->state;
     if (!evd_authority_has(call->membership, EVD_CAN_EXTRACT) &&
         !evd_authority_has(call->membership, EVD_CAN_ADMINISTER))
         return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Only reviewers and administrators record retrieval."));
-    if (!evd_study_is_there(study)) return evd_outcome_of(EVD_NOT_FOUND);
-    if (request->base_status.value != study->retrieval.value)
+    if (update == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (request->base_status.value != update->study->retrieval.value)
         return (struct evd_outcome){.code = EVD_STALE_BASE,
                                     .detail = EVD_TEXT("`baseStatus` is not the study's current retrieval status."),
                                     .members = EVD_TEXT("\"base\":\"retrieval\"")};
@@ -62,12 +66,10 @@ static struct evd_outcome retrieval_refuse(struct evd_call *call) {
 
 static void retrieval_derive(struct evd_call *call) {
     const struct evd_retrieval_request *request = call->request;
-    struct evd_study *study = EVD_CHANGE(call, study, call->state);
-    int kind = evd_names_find(&evd_names_study_event_kind, evd_name_text(&evd_names_retrieval_status, request->status));
-    study->retrieval = request->status;
-    evd_study_event_write(call, study, (struct evd_study_event){.kind = evd_name_of(kind), .reason = request->reason});
-    EVD_REPLACE_RECORD(call, study, study);
-    evd_receipt_of_record(call, &study->base);
+    const struct evd_study_update *update = call->state;
+    evd_study_retrieval_write(call, update->study, request->status, request->reason);
+    evd_study_update_write(call, update);
+    evd_receipt_of_record(call, &update->study->base);
 }
 
 const struct evd_command evd_command_set_retrieval = {

@@ -3,6 +3,7 @@
 #include "commands/session/session.h"
 #include "evidenced/domain/blinding.h"
 #include "evidenced/domain/screening.h"
+#include "evidenced/workflow/study_event.h"
 
 struct deciding {
     struct evd_stage_study at;
@@ -110,6 +111,11 @@ static struct evd_outcome refuse_stale_vote(struct evd_call *call, const struct 
     return evd_stale_id(call, "decision", state->decision.previous, current);
 }
 
+static bool retrieves(struct evd_call *call, const struct deciding *state) {
+    return state->decision.verdict.value == EVD_VERDICT_INCLUDE &&
+           evd_include_retrieves(state->at.rules, state->at.update->study, evd_call_arena(call));
+}
+
 static struct evd_outcome refuse_vote(struct evd_call *call, const struct deciding *state,
                                       const struct evd_decide_request *request) {
     struct evd_outcome outcome = refuse_decision(call, state);
@@ -119,8 +125,10 @@ static struct evd_outcome refuse_vote(struct evd_call *call, const struct decidi
     if (!evd_uuid_is_nil(request->dependent_stage) && state->dependent == NULL)
         return invalid(call, state, "dependentStage", EVD_ERROR_NO_DEPENDENT_FORM);
     if (evd_vote_counts(own, state->at.rules->profile)) return evd_ok();
-    return evd_admit((struct evd_slot){state->at.rules, EVD_SLOT_PROFILE}, state->at.update->study, call->caller,
-                     call->now_ms, evd_call_arena(call));
+    struct evd_study study = *state->at.update->study;
+    if (retrieves(call, state)) study.retrieval = evd_name_of(EVD_RETRIEVAL_RETRIEVED);
+    return evd_admit((struct evd_slot){state->at.rules, EVD_SLOT_PROFILE}, &study, call->caller, call->now_ms,
+                     evd_call_arena(call));
 }
 
 static void claim_dependent(struct evd_call *call, const struct deciding *state, struct evd_decision_receipt *receipt) {
@@ -149,6 +157,8 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
     evd_screening_apply(update->study, state->at.rules->profile, &state->decision, evd_call_arena(call));
     evd_claim_release(update->study, state->decision.profile, call->caller, evd_call_arena(call));
     update->decision = receipt.decision;
+    if (retrieves(call, state))
+        evd_study_retrieval_write(call, update->study, evd_name_of(EVD_RETRIEVAL_RETRIEVED), (struct evd_text){0});
     if (state->unneeded != NULL)
         evd_claim_lapse(update->study, state->unneeded, state->draft, call->now_ms, evd_call_arena(call));
     if (state->workload.queue != NULL) claim_dependent(call, state, &receipt);

@@ -1,9 +1,11 @@
 /* A study's votes and outcome, the outcome's history, and the conflicts that await adjudication. */
 #include "commands/support.h"
 #include "evidenced/domain/blinding.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
+#include "evidenced/workflow/study_update.h"
 
 enum { CONFLICT_PAGE = 100 };
 _Static_assert((EVD_LIMIT_SUMMARY_MEMBERS + 1) * CONFLICT_PAGE <= EVD_LIMIT_READ_KEYS,
@@ -35,6 +37,7 @@ struct screening {
     struct evd_page_scan page;
     const struct evd_decision **decisions[CONFLICT_PAGE]; /* by study: its votes, then its adjudication */
     const struct evd_decision **causes;
+    const struct evd_workflow *workflow;
 };
 
 static struct screening *read_path(struct evd_call *call, bool names_study) {
@@ -130,6 +133,21 @@ static void conflicts_read(struct evd_call *call) {
     evd_list_read(call, &conflicts, &profile, call->page.limit > CONFLICT_PAGE ? CONFLICT_PAGE : 0, &state->page);
     for (size_t i = 0; i < state->page.count; i++)
         state->decisions[i] = want_decisions(call, (const struct evd_study *)state->page.records[i]);
+    if (state->page.count > 0) state->workflow = evd_workflow_read(call);
+}
+
+/* Dormant conflicts stay in the index, so that they return with their study. */
+static void conflicts_derive(struct evd_call *call) {
+    const struct screening *state = call->state;
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_screening_view *items = EVD_NEW_ARRAY(arena, struct evd_screening_view, state->page.count);
+    size_t shown = 0;
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_study *study = (const struct evd_study *)state->page.records[i];
+        if (evd_position_counts(evd_study_profile_position(state->workflow, call->ids.profile, study, arena)))
+            show_screening(call, &study->base, i, &items[shown++]);
+    }
+    evd_view_page(call, conflicts.answer, items, shown, evd_list_next(call, &conflicts, &state->page));
 }
 
 const struct evd_command evd_command_list_conflicts = {
@@ -140,7 +158,7 @@ const struct evd_command evd_command_list_conflicts = {
     .parse = list_parse,
     .read = conflicts_read,
     .refuse = evd_view_refuse_missing,
-    .derive = list_derive,
+    .derive = conflicts_derive,
 };
 
 static void history_read(struct evd_call *call) {

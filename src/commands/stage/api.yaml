@@ -31,7 +31,7 @@ operations:
     summary: Get a stage's readiness
     description: |
       The checks of CompleteStage, in one snapshot. It reads every study and session, so do not poll it.
-    response: {status: Active, ready: true, belowTarget: 4, blockerCount: 0, blockers: []}
+    response: {status: Active, ready: true, belowTarget: 4, unopened: 0, arrivals: 0, blockerCount: 0, blockers: []}
   CompleteStage:
     tag: Stages
     summary: Complete a stage
@@ -50,13 +50,13 @@ operations:
     response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, version: 4}
 
 members:
-  requiresInclude: A screening profile. The stage holds only the studies whose final outcome under it is Included.
+  requiresInclude: A screening profile. The stage holds only the studies that it includes, and that pass the chain of a stage that uses it. A cycle is refused.
   maxUnfinishedStudies: "How many unfinished studies one reviewer may hold in the stage. 0 or left out: no limit."
 
 types:
   stage_readiness:
     description: Whether a stage can be completed.
-    members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., blockerCount: How many blockers there are., blockers: The first 100.}
+    members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., unopened: Studies that need reviewers but are in no batch. They do not block., arrivals: "In a `Completed` stage, the studies that entered it afterwards and need reviewers.", blockerCount: How many blockers there are., blockers: The first 100.}
   create_stage_request:
     description: A stage and its first settings.
     members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here.}

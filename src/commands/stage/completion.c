@@ -3,6 +3,7 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/draft.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
@@ -11,6 +12,7 @@
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/pool_records.h"
 
 /* One step of the verification. */
 struct check {
@@ -18,6 +20,7 @@ struct check {
     const struct evd_stage_rules *rules;
     const struct evd_study_update *updates; /* of a batch of studies */
     const struct evd_study **drafted;       /* of a batch of sessions: the study, where the draft has content */
+    int64_t arrivals;                       /* among the batch of studies */
 };
 
 static void check_read(struct evd_call *call, struct evd_phase_step *step) {
@@ -50,25 +53,79 @@ static void block(struct evd_call *call, struct evd_phase_step *step, enum evd_b
 
 /* Studies: claims, screening conflicts and unfinished sessions. */
 
+/* Other changes of a Completed stage, such as a new name, give its head a later stamp. */
+static evd_stamp completion_stamp(struct evd_call *call, const struct evd_stage *stage) {
+    for (int64_t version = stage->base.version; version > 1; version--) {
+        const struct evd_definition_event *event;
+        EVD_WANT(call, DEFINITION_EVENT, evd_definition_event_id(call->ids.project, stage->base.id, version), &event);
+        evd_reader_fetch(call);
+        if (event != NULL &&
+            (event->kind.value == EVD_EVENT_COMPLETED || event->kind.value == EVD_EVENT_FORCE_COMPLETED))
+            return event->base.stamp;
+    }
+    return stage->base.stamp;
+}
+
+/* The studies that entered a Completed stage after its completion and need work. One too long to replay counts. */
+static int64_t count_arrivals(struct evd_call *call, const struct check *check, size_t count) {
+    if (check->rules == NULL || check->rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED) return 0;
+    struct evd_pool_records records = {0};
+    evd_stamp completed = completion_stamp(call, check->rules->stage);
+    bool has_settings = evd_pool_records_read_settings(call, check->rules, &records) == EVD_OK;
+    int64_t arrivals = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_study *study = check->updates[i].study;
+        if (!evd_stage_needs_work(check->rules, study, evd_call_arena(call))) continue;
+        arrivals += study->added_at > evd_stamp_ms(completed) || !has_settings ||
+                    evd_pool_records_read_study(call, study, &records) != EVD_OK ||
+                    evd_pool_entered_after(&records, completed, evd_call_arena(call));
+    }
+    return arrivals;
+}
+
 static void studies_read(struct evd_call *call, struct evd_phase_step *step) {
     evd_studies_sweep_read(call, step);
     const struct evd_study_update *updates = step->reads;
     check_read(call, step);
-    ((struct check *)step->reads)->updates = updates;
+    struct check *check = step->reads;
+    check->updates = updates;
+    check->arrivals = count_arrivals(call, check, step->count);
+}
+
+/* In a stage that screens too, the form may be begun before the outcome is known. */
+static bool sessions_count(struct evd_call *call, const struct evd_stage_rules *rules, const struct evd_study *study) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    enum evd_position form = evd_position_in_stage_form(rules->workflow, rules, &facts, arena);
+    return evd_position_counts(form) ||
+           (form == EVD_POSITION_WAITING &&
+            evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena)));
 }
 
 static void check_study(struct evd_call *call, struct evd_phase_step *step, const struct evd_study *study) {
     const struct evd_stage_rules *rules = ((const struct check *)step->reads)->rules;
     const struct evd_canonical_summary *summary = evd_summary_of(study);
-    for (size_t i = 0; i < summary->claims.count; i++)
-        if (evd_uuid_equal(summary->claims.items[i].route_stage, rules->stage->base.id))
-            block(call, step, EVD_BLOCKER_CLAIM, study->base.id, summary->claims.items[i].reviewer);
-    if (!evd_stage_holds(rules, study, evd_call_arena(call))) return;
-    step->operation->result->below_target += evd_pool_entry_of(rules, study, evd_call_arena(call))->random_key != 0;
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
+    if (!evd_position_counts(position)) return;
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        if (evd_uuid_equal(claim->route_stage, rules->stage->base.id) &&
+            !evd_work_is_dormant(rules, study, claim->reviewer, arena))
+            block(call, step, EVD_BLOCKER_CLAIM, study->base.id, claim->reviewer);
+    }
+    struct evd_operation_result *result = step->operation->result;
+    if (evd_stage_needs_work(rules, study, arena)) {
+        result->below_target += position == EVD_POSITION_OPEN;
+        result->unopened += position == EVD_POSITION_NOT_OPENED;
+    }
     const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
     if (outcome != NULL && outcome->final.value == EVD_SCREENING_CONFLICT)
         block(call, step, EVD_BLOCKER_CONFLICT, study->base.id, evd_uuid_nil());
-    if (evd_task_blocks_completion(study, rules->settings->form))
+    if (!sessions_count(call, rules, study)) return;
+    if (evd_position_counts(evd_position_in_stage_form(rules->workflow, rules, &facts, arena)) &&
+        evd_task_blocks_completion(study, rules->settings->form))
         block(call, step, EVD_BLOCKER_RECONCILIATION, study->base.id, evd_uuid_nil());
     const struct evd_form_summary *entry = evd_summary_find(summary, rules->settings->form);
     for (size_t i = 0; entry != NULL && i < entry->members.count; i++) {
@@ -81,8 +138,10 @@ static void check_study(struct evd_call *call, struct evd_phase_step *step, cons
 }
 
 static bool studies_check(struct evd_call *call, struct evd_phase_step *step) {
+    const struct check *check = step->reads;
+    step->operation->result->arrivals += check->arrivals;
     for (size_t i = 0; i < step->count; i++)
-        check_study(call, step, ((const struct check *)step->reads)->updates[i].study);
+        check_study(call, step, check->updates[i].study);
     return advance(call, step);
 }
 
@@ -108,7 +167,7 @@ static bool drafts_check(struct evd_call *call, struct evd_phase_step *step) {
     for (size_t i = 0; i < step->count; i++) {
         const struct evd_form_session *session = step->records[i];
         if (check->drafted[i] != NULL && evd_study_counts_session(check->drafted[i], session) &&
-            evd_stage_holds(check->rules, check->drafted[i], evd_call_arena(call)))
+            sessions_count(call, check->rules, check->drafted[i]))
             block(call, step, EVD_BLOCKER_DRAFT, check->drafted[i]->base.id, session->author);
     }
     return advance(call, step);
@@ -150,7 +209,7 @@ static bool commit(struct evd_call *call, struct evd_phase_step *step) {
     return true;
 }
 
-/* Only a forced completion can leave claims behind. */
+/* Only a forced completion can leave claims behind that are not dormant. */
 static bool release_claims(struct evd_call *call, struct evd_phase_step *step) {
     return step->operation->dry_run || step->operation->result->blocker_count == 0 ||
            evd_studies_reevaluate(call, step);

@@ -51,6 +51,8 @@ static void readiness_derive(struct evd_call *call) {
     const struct evd_stage_readiness view = {.status = state->rules->stage->status,
                                              .ready = state->result.blocker_count == 0,
                                              .below_target = state->result.below_target,
+                                             .unopened = state->result.unopened,
+                                             .arrivals = state->result.arrivals,
                                              .blocker_count = state->result.blocker_count,
                                              .blockers = {state->blockers, state->result.blockers.count}};
     evd_call_receipt(call, &evd_type_stage_readiness, &view);

@@ -2,6 +2,7 @@
  * A stage's settings: the first version, written with the stage, and later ones.
  */
 #include "commands/support.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -37,6 +38,14 @@ static bool is_completing(const struct evd_call *call, const struct settings_cha
     return change->workflow != NULL && evd_bound_stages_refuse(call, change->workflow, scope).code == EVD_FENCED;
 }
 
+/* A cycle that an earlier release stored does not block changes of other settings. */
+static bool makes_cycle(struct evd_call *call, const struct settings_change *change) {
+    if (change->profile == NULL) return false;
+    if (change->old != NULL && change->old->profile == change->profile && change->old->required == change->required)
+        return false;
+    return evd_chain_contains(change->workflow, &change->settings, change->settings.profile, evd_call_arena(call));
+}
+
 static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {
     const struct evd_settings_version *settings = &change->settings;
     if (!evd_uuid_is_nil(settings->form) && change->form == NULL)
@@ -45,8 +54,7 @@ static struct evd_outcome refuse_bindings(struct evd_call *call, const struct se
         return evd_invalid(call, "/profileId", EVD_ERROR_UNKNOWN_PROFILE);
     if (!evd_uuid_is_nil(settings->requires_include) && change->required == NULL)
         return evd_invalid(call, "/requiresInclude", EVD_ERROR_UNKNOWN_PROFILE);
-    if (change->required != NULL && change->required == change->profile)
-        return evd_invalid(call, "/requiresInclude", EVD_ERROR_REQUIRES_ITSELF);
+    if (makes_cycle(call, change)) return evd_invalid(call, "/requiresInclude", EVD_ERROR_REQUIRES_ITSELF);
     if (is_completing(call, change, settings->form) || is_completing(call, change, settings->profile))
         return evd_outcome_of(EVD_FENCED);
     if (change->form == NULL) return evd_ok();
@@ -120,7 +128,7 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
                                             : refuse_bindings(call, call->state);
 }
 
-/* No fence: a further stage changes nothing that a command in flight has decided on. */
+/* No fence: a further stage at most changes a chain, and pools and totals notice that by their fingerprints. */
 static void create_derive(struct evd_call *call) {
     const struct evd_create_stage_request *request = call->request;
     struct settings_change *change = call->state;

@@ -25,7 +25,7 @@ const BLOCKERS: Record<Schemas['BlockerKind'], string> = {
 function Completion({ stage, members }: Props) {
   const { api, link, refresh } = useProject(),
     [operation, setOperation] = useState<OperationView>();
-  const { blockers = [], blockerCount = 0, belowTarget = 0 } = operation?.result ?? {};
+  const { blockers = [], blockerCount = 0, belowTarget = 0, unopened = 0 } = operation?.result ?? {};
   async function complete(request: Schemas['CompleteStageRequest']) {
     await api.follow((await api.post('/stages/{stage}/complete', { stage: stage.id }, request)).id, setOperation);
     await refresh();
@@ -37,12 +37,13 @@ function Completion({ stage, members }: Props) {
       </div>
       <OperationProgress operation={operation} />
       {operation && operation.status !== 'running' && (
-        <Note tone={blockerCount + belowTarget > 0 ? 'warn' : 'good'}>
+        <Note tone={blockerCount + belowTarget + unopened > 0 ? 'warn' : 'good'}>
           <div class="grow">
             {blockerCount > 0
               ? `${count(blockerCount, 'item is', 'items are')} still open.`
               : 'Nothing blocks this stage.'}
             {belowTarget > 0 && ` ${count(belowTarget, 'study needs', 'studies need')} more reviewers.`}
+            {unopened > 0 && ` ${count(unopened, 'study is', 'studies are')} in no batch yet.`}
             <ul>
               {blockers.map(({ kind, studyId, reviewerId }) => (
                 <li>

@@ -19,6 +19,9 @@ const REASONS: Record<Schemas['EmptyReason'], string> = {
   stageCompleted: 'This stage is completed.',
 };
 
+const SHARED_STAGE_COMPLETED =
+  'The remaining studies also belong to a completed stage. Ask an administrator to reopen it.';
+
 /** Claims the study until `signal` aborts. Call the result once a vote, Save or skip has ended the claim. */
 export async function holdClaim(
   api: ProjectApi,
@@ -45,19 +48,20 @@ export function NextPage({ stage }: { stage: Schemas['StageView'] }) {
       claim?.stop();
       if (claim && !signal.aborted)
         location.replace(link(claim.view.kind === 'formSlot' ? 'extract' : 'screen', stage.id, claim.view.studyId));
-      return receipt.reason;
+      return receipt;
     },
     [includeSkipped],
   );
   return (
     <Page title={stage.name} lead={<LastVote stage={stage.id} />}>
       <Loaded from={next}>
-        {(reason) =>
+        {({ reason, ownWorkLeft, completedStageId }) =>
           reason && (
             <Card>
               <Empty>
                 <strong>Nothing to review right now</strong>
-                {REASONS[reason]}
+                {completedStageId ? SHARED_STAGE_COMPLETED : REASONS[reason]}
+                {ownWorkLeft && ' You still have unfinished studies in your work list.'}
               </Empty>
               <div class="row centered">
                 <a class="button primary" href={link()}>

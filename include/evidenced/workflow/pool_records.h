@@ -1,0 +1,20 @@
+/* Reads the records from which a pool history is replayed. */
+#ifndef EVIDENCED_WORKFLOW_POOL_RECORDS_H
+#define EVIDENCED_WORKFLOW_POOL_RECORDS_H
+
+#include "evidenced/domain/pool_history.h"
+#include "evidenced/workflow/study_update.h"
+
+enum { EVD_POOL_RECORDS = 4000 }; /* of each kind */
+
+/* Each fills in its part of `records`, and returns EVD_OK, SizeLimitExceeded or StoreCorrupt. */
+
+enum evd_outcome_code evd_pool_records_read_settings(struct evd_call *call, const struct evd_stage_rules *rules,
+                                                     struct evd_pool_records *records);
+enum evd_outcome_code evd_pool_records_read_study(struct evd_call *call, const struct evd_study *study,
+                                                  struct evd_pool_records *records);
+
+/** Without the ledger, the history is that of a stage without batches. Needs the settings. */
+enum evd_outcome_code evd_pool_records_read_ledger(struct evd_call *call, struct evd_pool_records *records);
+
+#endif
