@@ -4765,7 +4765,7 @@ paths:
       description: |-
         Sets the fields in `set` and removes those in `clear`. `metadataVersion` is the value the user saw.
         If it is outdated, the response is `StaleBase`, base `metadata`. Identifiers
-        move with the study: an old one is free at once; one held by a study with a similar or missing title is `ValidationFailed`, code
+        move with the study: an old one is free at once; one held by a study that an import would match is `ValidationFailed`, code
         `heldByAnotherStudy`, with that study's `studyId`.
 
         Needs the role `admin`. The body has at most 1 MiB.
@@ -7406,7 +7406,8 @@ paths:
         file starts an operation: poll `Location`, or send `Prefer: wait=30`.
 
         Each record is **added**, **matched** or **refused**. It matches a study that has one of its identifiers and a
-        similar title; a record without identifiers matches only an exact repeat. A match fills in the study's empty fields
+        similar title, unless pages or authors show another work; a record without identifiers matches only a repeat of the whole
+        source record. A match fills in the study's empty fields
         and overwrites nothing. Every added or matched record is kept as a citation. All or nothing, unless `skipRefused`.
         If the caller loses the role meanwhile, the import is rolled back.
 

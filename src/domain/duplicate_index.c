@@ -71,6 +71,7 @@ static void insert(struct evd_duplicate_index *index, const struct evd_study *st
     struct entry *entry = EVD_NEW(index->arena, struct entry);
     *entry = (struct entry){.features = *record, .study = study->base.id, .random_key = study->random_key};
     entry->features.title = evd_text_copy(index->arena, record->title);
+    if (record->signs.size_bytes > 0) entry->features.signs = evd_text_copy(index->arena, record->signs);
     entry->features.journal = evd_text_copy(index->arena, record->journal);
     for (size_t i = 0; i < KEYS; i++) {
         if (keys[i] == 0) continue;

@@ -5,6 +5,7 @@
 #include "evidenced/domain/title.h"
 
 enum { GRAM_BYTES = 4, MIN_TITLE_BYTES = 8, MIN_ABSTRACT_BYTES = 200, MAX_INITIALS = 3 };
+enum { HEADING_BYTES = 60, MIN_CONSONANTS = 4, MAX_PAGES = 500 };
 enum { ERRATUM = 1, RETRACTION = 2, REPLY = 4, COMMENT = 8 };
 
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -90,7 +91,7 @@ static struct evd_text without_notes(struct evd_text title) {
     int depth = 0;
     for (size_t at = title.size_bytes; at-- > MIN_TITLE_BYTES;) {
         char c = title.bytes[at];
-        if (depth == 0 && c != ']' && c != ' ' && c != '.') break;
+        if (depth == 0 && c != ']' && c != ' ' && c != '.' && c != '"') break;
         depth += (c == ']') - (c == '[');
         if (c == '[' && depth == 0) title.size_bytes = at;
     }
@@ -142,9 +143,10 @@ static uint64_t part_of(struct evd_text key) {
 
 static void read_title(struct evd_reference_features *features, struct evd_text title, struct evd_arena *arena) {
     /* These notes are appended to the original article's title; "(vol 12, pg 34, 2005)" to that of its erratum. */
-    title.size_bytes = find_any(title, WORDS("[erratum appears", "[erratum in", "[published erratum",
-                                             "[published correction", "[corrected]", "[see comment", "[comment in",
-                                             "[retraction in", "[reprint in", "(retracted article"));
+    title.size_bytes =
+        find_any(title, WORDS("[erratum appears", "[erratum in", "[published erratum", "[published correction",
+                              "[corrected]", "[see comment", "[comment in", "[retraction in", "[reprint in",
+                              "(retracted article", "<original>", " [abstract"));
     size_t citation = find_any(title, WORDS("(vol "));
     const struct evd_text whole = evd_title_key(title, arena),
                           kept = without_notes((struct evd_text){title.bytes, citation});
@@ -154,6 +156,11 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
     features->notices = notices_of(whole) | (cites_original ? ERRATUM : 0);
     features->part = part_of(whole);
     features->title = kept.size_bytes == title.size_bytes ? whole : evd_title_key(kept, arena);
+    features->signs = evd_title_signs(kept, arena);
+    features->is_heading =
+        whole.size_bytes < HEADING_BYTES &&
+        contains_any(whole, WORDS("editor", "preface", "foreword", "book review", "this issue", "special issue",
+                                  "special section", "from the president", "in brief"));
     features->title_sketch = sketch_of(features->title);
     for (struct evd_text rest = features->title; rest.size_bytes > 0;)
         features->numerals = hash_numeral(features->numerals, evd_key_take_word(&rest));
@@ -165,6 +172,15 @@ static bool has_lower_case(struct evd_text text) {
     for (size_t i = 0; i < text.size_bytes; i++)
         if ((uint8_t)text.bytes[i] >= 'a') return true;
     return false;
+}
+
+/* Letters with accents are dropped, replaced or transcribed, so a long name counts by its consonants. */
+static uint32_t hash_name(struct evd_text name) {
+    char consonants[EVD_LIMIT_NAME_BYTES];
+    size_t size = 0;
+    for (size_t i = 0; i < name.size_bytes; i++)
+        if (strchr("aeiouy", name.bytes[i]) == NULL) consonants[size++] = name.bytes[i];
+    return (uint32_t)evd_key_hash(0, size >= MIN_CONSONANTS ? (struct evd_text){consonants, size} : name);
 }
 
 static void read_authors(struct evd_reference_features *features, struct evd_text authors, struct evd_arena *arena) {
@@ -181,7 +197,7 @@ static void read_authors(struct evd_reference_features *features, struct evd_tex
         if (name.size_bytes < 2 ||
             position_in(name, WORDS("and", "et", "al", "de", "van", "von", "der", "den", "jr", "the")))
             continue;
-        features->names[features->name_count++] = (uint32_t)evd_key_hash(0, name);
+        features->names[features->name_count++] = hash_name(name);
         if (is_first || features->name_count == 1) features->first_author_names = features->name_count;
     }
 }
@@ -249,7 +265,13 @@ static void read_pages(struct evd_reference_features *features, struct evd_text 
     features->is_one_page = last == first;
     if (last < first) last += first - first % unit; /* 1234-41 */
     features->first_page = (int32_t)first;
-    features->last_page = (int32_t)(last > INT32_MAX ? first : last);
+    features->last_page = (int32_t)(last > INT32_MAX || llabs(last - first) > MAX_PAGES ? first : last);
+}
+
+/* In "3 Suppl" it is 3; "Suppl 1" and "Pt 2" number something else. */
+static int32_t issue_of(struct evd_text issue) {
+    issue.size_bytes = find_any(issue, WORDS("sup", "pt", "part", "spec"));
+    return is_date(issue) ? 0 : first_number(issue);
 }
 
 bool evd_study_is_in_supplement(const struct evd_study *study) {
@@ -267,9 +289,10 @@ struct evd_reference_features evd_reference_features_of(const struct evd_study *
                                               .doi = evd_key_hash(0, evd_doi_repaired(study->doi, arena)),
                                               .pmid = evd_key_hash(0, study->pmid),
                                               .year = (int32_t)study->year,
-                                              .volume = first_number(study->volume),
-                                              .issue = first_number(study->issue),
+                                              .volume = is_date(study->volume) ? 0 : first_number(study->volume),
+                                              .issue = issue_of(study->issue),
                                               .is_supplement = evd_study_is_in_supplement(study)};
+    if (evd_is_registry_number(study->custom_id)) features.registry_number = evd_key_hash(0, study->custom_id);
     read_title(&features, study->title, arena);
     read_authors(&features, study->authors, arena);
     read_pages(&features, study->pages);

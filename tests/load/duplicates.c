@@ -145,7 +145,7 @@ static void score(struct search *search, char *folder) {
     (void)run_search(search, read_file(folder, "records.csv"));
     json_t *labelled = read_groups(folder), *confirmed = json_object();
     json_t *studies = list_all(search, "studies"), *queue = list_all(search, "duplicates");
-    size_t records = 0, distinct = 0;
+    size_t records = 0, distinct = 0, true_pairs = 0;
     for (size_t i = 0; i < json_array_size(studies); i++) {
         const json_t *study = json_array_get(studies, i);
         json_t *groups = json_object();
@@ -157,13 +157,17 @@ static void score(struct search *search, char *folder) {
     for (size_t i = 0; i < json_array_size(queue); i++) {
         const json_t *pair = json_array_get(queue, i);
         const char *a = label_of(json_object_get(pair, "primary")), *b = label_of(json_object_get(pair, "duplicate"));
-        if (strcmp(root_of(labelled, a), root_of(labelled, b)) == 0) unite(confirmed, a, b);
+        if (strcmp(root_of(labelled, a), root_of(labelled, b)) != 0) continue;
+        unite(confirmed, a, b);
+        true_pairs++;
     }
     double surplus = (double)json_object_size(labelled), removed = (double)(records - distinct);
     report(folder, "recall", removed / surplus, "ratio");
     report(folder, "false", (double)(distinct - json_array_size(studies)), "merges");
     report(folder, "recall-queued", (removed + (double)json_object_size(confirmed)) / surplus, "ratio");
     report(folder, "queue", 100.0 * (double)json_array_size(queue) / (double)records, "%");
+    report(folder, "queue-pairs", (double)json_array_size(queue), "pairs");
+    report(folder, "queue-true", (double)true_pairs, "pairs");
     json_decref(labelled);
     json_decref(confirmed);
     json_decref(studies);

@@ -16,9 +16,10 @@ struct evd_sketch {
 /* Numbers and hashes are 0 where the record has no value. */
 struct evd_reference_features {
     struct evd_text title;   /* as evd_title_key, without the notes that databases append */
+    struct evd_text signs;   /* as evd_title_signs */
     struct evd_text journal; /* its significant words */
     struct evd_sketch title_sketch, abstract_sketch;
-    uint64_t doi, pmid;
+    uint64_t doi, pmid, registry_number;
     uint64_t numerals;                 /* hash of the digits and Roman numerals in the title */
     uint64_t part;                     /* hash of the number after "Part" */
     uint32_t names[EVD_FEATURE_NAMES]; /* hashes of the authors' names, without initials */
@@ -26,6 +27,7 @@ struct evd_reference_features {
     int32_t year, volume, issue, first_page, last_page;
     unsigned notices;   /* bit set: the title marks an erratum, retraction, reply or comment */
     bool is_supplement; /* it appeared in a supplement or at a conference */
+    bool is_heading;    /* the title is one that recurs in a journal, such as "Editorial" */
     bool is_one_page;   /* given as "507-507"; a bare number may be a first page or an article number */
 };
 

@@ -8,7 +8,8 @@ operations:
       file starts an operation: poll `Location`, or send `Prefer: wait=30`.
 
       Each record is **added**, **matched** or **refused**. It matches a study that has one of its identifiers and a
-      similar title; a record without identifiers matches only an exact repeat. A match fills in the study's empty fields
+      similar title, unless pages or authors show another work; a record without identifiers matches only a repeat of the whole
+      source record. A match fills in the study's empty fields
       and overwrites nothing. Every added or matched record is kept as a citation. All or nothing, unless `skipRefused`.
       If the caller loses the role meanwhile, the import is rolled back.
 

@@ -41,7 +41,7 @@ operations:
     description: |
       Sets the fields in `set` and removes those in `clear`. `metadataVersion` is the value the user saw.
       If it is outdated, the response is `StaleBase`, base `metadata`. Identifiers
-      move with the study: an old one is free at once; one held by a study with a similar or missing title is `ValidationFailed`, code
+      move with the study: an old one is free at once; one held by a study that an import would match is `ValidationFailed`, code
       `heldByAnotherStudy`, with that study's `studyId`.
     request: {metadataVersion: 0, set: {title: Aspirin in acute ischaemic stroke, pmid: "12345678"}, clear: [url]}
     response: {commandId: 4a5b6c7d-8e9f-4011-8223-b4c5d6e7f809, stamp: "117203451199488007", id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 3, metadataVersion: 1}

@@ -8,7 +8,7 @@
 #define PAPER  TITLE BY SOURCE "|211-219"
 #define POSTER BY SOURCE " Suppl|S41"
 
-/* title|authors|year|journal|volume|issue|pages|doi */
+/* title|authors|year|journal|volume|issue|pages|doi|customId */
 static const struct {
     enum evd_duplicate_verdict expected;
     const char *a, *b;
@@ -31,7 +31,37 @@ static const struct {
     {EVD_DUPLICATE_PROBABLE, TITLE POSTER, TITLE ": cost analysis" POSTER},
     {EVD_DUPLICATE_PROBABLE, TITLE BY SOURCE "|300-301", TITLE "|Lind, K.|2015" SOURCE "|300-301"},
     {EVD_DUPLICATE_PROBABLE, TITLE BY "|Reviews||2|CD001234", TITLE "|Okafor N|2016|Reviews||7|CD001234"},
-    {EVD_DUPLICATE_PROBABLE, "Editorial" BY SOURCE "|1", "Editorial" BY "|J Gait Res|12|4|1"},
+    {EVD_DUPLICATE_NO, "Editorial" BY SOURCE "|1", "Editorial" BY "|J Gait Res|12|4|1"},
+    {EVD_DUPLICATE_NO, "Editorial" BY SOURCE "|101-102|10.1/a", "Editorial" BY "|J Gait Res|12|4|201-202|10.1/b"},
+    {EVD_DUPLICATE_NO, "Editorial" BY SOURCE, "Editorial" BY "|J Gait Res|12|4"},
+    {EVD_DUPLICATE_NO, PAPER, TITLE BY "|J Gait Res|12|4|311-319"},
+    {EVD_DUPLICATE_NO, PAPER, TITLE BY "|Age and Mobility|40|Suppl 1|S12"},
+    {EVD_DUPLICATE_CERTAIN, "Editorial" BY SOURCE "|101-102", "Editorial" BY SOURCE},
+    {EVD_DUPLICATE_PROBABLE, "Book review" BY SOURCE "|101-102", "Book review" BY SOURCE},
+    /* Implausible fields. */
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY SOURCE "|281-219"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY SOURCE "|t-9"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY SOURCE "|219"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY SOURCE "|43711"},
+    {EVD_DUPLICATE_CERTAIN, TITLE BY SOURCE "|S109-S114", TITLE BY "|J Gait Res|12||Suppl-14"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res|||1-9"},
+    {EVD_DUPLICATE_CERTAIN, TITLE BY SOURCE "|e47", TITLE BY SOURCE "|1-9"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res||12|3"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res|2015||211-9"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res|12|01-Feb"},
+    {EVD_DUPLICATE_CERTAIN, "Hip surgery" BY "|Gait|12|1021|21-22", "Hip surgery" BY "|Gait Res|12|1022|21-22"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE "|Okafor N|2014|J Gait Res"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|Zeitschrift für Ganganalyse|12"},
+    {EVD_DUPLICATE_CERTAIN, PAPER "|10.1/a(1)", TITLE BY "|||||10.1/a%281%29/full"},
+    /* Siblings. */
+    {EVD_DUPLICATE_PROBABLE, "Falls in patients <65 years after surgery" POSTER,
+     "Falls in patients >65 years after surgery" POSTER},
+    {EVD_DUPLICATE_PROBABLE, TITLE " on nitrate" POSTER, TITLE " on nitrite" POSTER},
+    {EVD_DUPLICATE_PROBABLE, TITLE " on nitrate" BY "|||||10.1/s", TITLE " on nitrite" BY "|||||10.1/s"},
+    {EVD_DUPLICATE_PROBABLE, TITLE " on nitrate" POSTER "|10.1/s", TITLE " on nitrite" BY SOURCE "|S42|10.1/s"},
+    {EVD_DUPLICATE_PROBABLE, TITLE BY SOURCE "|145|10.1/c", TITLE "|Lind, K.|2015" SOURCE "|145-146|10.1/c"},
+    {EVD_DUPLICATE_CERTAIN, TITLE " on nitrate" BY SOURCE "|211-219", TITLE " on nitrete" BY SOURCE "|211-219"},
+    {EVD_DUPLICATE_NO, PAPER "||NCT09000001", PAPER "||NCT09000002"},
     {EVD_DUPLICATE_NO, PAPER, TITLE "|Okafor N|2013|Age and Mobility|40|Suppl 1|S12"},
     {EVD_DUPLICATE_NO, TITLE ". Part I" BY SOURCE, TITLE ". Part II" BY SOURCE},
     {EVD_DUPLICATE_NO, PAPER, "Erratum: " TITLE BY SOURCE},
@@ -42,9 +72,8 @@ static const struct {
 
 static struct evd_study study_of(const char *line) {
     struct evd_study study = {.year = 0};
-    struct evd_text year, *const fields[] = {&study.title,   &study.authors, &year,
-                                             &study.journal, &study.volume,  &study.issue,
-                                             &study.pages,   &study.doi,     NULL};
+    struct evd_text year, *const fields[] = {&study.title, &study.authors, &year,      &study.journal,   &study.volume,
+                                             &study.issue, &study.pages,   &study.doi, &study.custom_id, NULL};
     for (size_t i = 0; fields[i] != NULL; i++) {
         *fields[i] = (struct evd_text){line, strcspn(line, "|")};
         line += fields[i]->size_bytes + (line[fields[i]->size_bytes] == '|');
