@@ -105,8 +105,12 @@ evd_uuid evd_fingerprint_variant(evd_uuid fingerprint, int64_t digest) {
 
 struct evd_source_record *evd_source_record_copy(const struct evd_source_record *source, struct evd_arena *arena) {
     struct evd_source_record *copy = evd_arena_copy(arena, source, sizeof *source);
-    if (source->former_title.size_bytes > 0) copy->former_title = evd_text_copy(arena, source->former_title);
-    if (source->former_abstract.size_bytes > 0) copy->former_abstract = evd_text_copy(arena, source->former_abstract);
+    if (source->former == NULL) return copy;
+    copy->former = EVD_NEW(arena, struct evd_study_row);
+    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++) {
+        struct evd_text text = evd_study_row_text(source->former, i);
+        if (text.size_bytes > 0) set_text(copy->former, texts[i].in_row, evd_text_copy(arena, text));
+    }
     return copy;
 }
 

@@ -56,6 +56,7 @@ static void clear_slots(struct evd_slot *slots, size_t count, struct evd_arena *
 void evd_builder_begin(struct evd_record_builder *builder) {
     evd_arena_reset(builder->rows);
     clear_slots(builder->slots, EVD_REFERENCE_SLOTS, builder->arena);
+    clear_slots(builder->former, EVD_REFERENCE_FIELDS, builder->arena);
     builder->digest = 0;
     builder->has_study_id = false;
     clear_slots(&builder->notes, 1, builder->arena);
@@ -156,6 +157,25 @@ static void add_note(struct evd_record_builder *builder, struct evd_column *colu
         append(&builder->notes, column, "\n", note, EVD_REFERENCE_NOTES_BYTES);
 }
 
+static bool has_former_reading(enum evd_reference_field field) {
+    return field <= EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_JOURNAL ||
+           (field >= EVD_REFERENCE_VOLUME && field <= EVD_REFERENCE_KEYWORDS);
+}
+
+static void store_former(struct evd_record_builder *builder, enum evd_reference_field field,
+                         const struct evd_column *column, struct evd_text value) {
+    struct evd_slot *slot = &builder->former[field];
+    const char *separator = separator_of(field);
+    uint8_t rank = column->ranks[field];
+    if (slot->rank == EVD_RANK_NONE || rank < slot->rank)
+        clear_slots(slot, 1, builder->arena);
+    else if (rank > slot->rank || separator == NULL ||
+             (field == EVD_REFERENCE_ABSTRACT && evd_text_equal(value, evd_buffer_text(&slot->value))))
+        return;
+    slot->rank = rank;
+    append(slot, column, separator == NULL ? "" : separator, value, max_bytes(field));
+}
+
 /* A sum, so that the order of the columns does not count. */
 static void add_to_digest(struct evd_record_builder *builder, struct evd_text name, struct evd_text value) {
     if (value.size_bytes == 0) return;
@@ -176,6 +196,7 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
         uint8_t rank = column->ranks[field];
         bool is_guess = rank >= EVD_RANK_GUESS;
         if (rank == EVD_RANK_NONE || (is_guess && builder->is_exact)) continue;
+        if (!is_guess && has_former_reading(field)) store_former(builder, field, column, value);
         /* An unlabelled DOI in a note may be that of another study. */
         if (field == EVD_REFERENCE_DOI && column->ranks[EVD_REFERENCE_NOTE] != EVD_RANK_NONE && !begins(value, "doi:"))
             continue;
@@ -253,17 +274,30 @@ static void derive_fields(struct evd_record_builder *builder) {
         clear_slots(&slots[EVD_REFERENCE_CUSTOM_ID], 1, builder->arena);
 }
 
-static void add_subtitle(struct evd_record_builder *builder, struct evd_source_record *source) {
+static void add_subtitle(struct evd_record_builder *builder) {
     struct evd_slot *slots = builder->slots;
     struct evd_text title = value_of(builder, EVD_REFERENCE_TITLE),
                     subtitle = value_of(builder, EVD_REFERENCE_SUBTITLE);
     if (title.size_bytes == 0 || subtitle.size_bytes == 0) return;
     slots[EVD_REFERENCE_SUBTITLE].column->read_as = "title";
     if (memmem(title.bytes, title.size_bytes, subtitle.bytes, subtitle.size_bytes) != NULL) return;
-    if (source->former_title.size_bytes == 0) source->former_title = evd_text_copy(builder->rows, title);
     append(&slots[EVD_REFERENCE_TITLE], slots[EVD_REFERENCE_SUBTITLE].column,
            is_among(char_at(title, title.size_bytes - 1), ":.?!") ? " " : ": ", subtitle,
            max_bytes(EVD_REFERENCE_TITLE));
+}
+
+/* Earlier releases left out subtitles, and kept entities and a spreadsheet's dates. NULL when they read the same. */
+static struct evd_study_row *former_fields(const struct evd_record_builder *builder) {
+    struct evd_study_row *former = NULL;
+    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
+        struct evd_text value = evd_buffer_text(&builder->former[field].value);
+        if (value.size_bytes == 0 || evd_text_equal(value, value_of(builder, field))) continue;
+        bool is_dropped = builder->slots[field].problem_column != NULL && !evd_builder_has(builder, field);
+        if (field != EVD_REFERENCE_TITLE && !is_dropped && !contains(value, "&")) continue;
+        if (former == NULL) former = EVD_NEW(builder->rows, struct evd_study_row);
+        memcpy((char *)former + evd_type_study_row.fields[field].offset, &value, sizeof value);
+    }
+    return former;
 }
 
 static struct evd_table_refusal describe_problem(const struct evd_record_builder *builder, const struct evd_slot *slot,
@@ -341,7 +375,8 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
     row.source =
         (struct evd_source_record){.digest = (int64_t)(builder->digest >> 1U | 1U), .is_export = builder->has_study_id};
     derive_fields(builder);
-    add_subtitle(builder, &row.source);
+    add_subtitle(builder);
+    row.source.former = former_fields(builder);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
         const struct evd_field *declared = &evd_type_study_row.fields[field];
         struct evd_column *column = builder->slots[field].column;

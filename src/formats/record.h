@@ -32,11 +32,12 @@ struct evd_record_builder {
     struct evd_column columns[EVD_LIMIT_IMPORT_COLUMNS];
     size_t column_count;
     struct evd_slot slots[EVD_REFERENCE_SLOTS], labels[EVD_LIMIT_STUDY_LABELS], notes;
-    struct evd_slot exported_labels; /* `name=value; name=value`, from our own export */
-    uint64_t digest;                 /* of the record's values so far */
-    bool has_study_id;               /* as the records of our exports do */
-    bool in_lines;                   /* positions are lines, not rows */
-    bool is_exact;                   /* values come from our own export and are not cleaned */
+    struct evd_slot former[EVD_REFERENCE_FIELDS]; /* the values before decoding, as earlier releases stored them */
+    struct evd_slot exported_labels;              /* `name=value; name=value`, from our own export */
+    uint64_t digest;                              /* of the record's values so far */
+    bool has_study_id;                            /* as the records of our exports do */
+    bool in_lines;                                /* positions are lines, not rows */
+    bool is_exact;                                /* values come from our own export and are not cleaned */
 };
 
 /** Register a column and rank it by the vocabulary and the user's mappings. There must be room for it. */

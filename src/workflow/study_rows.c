@@ -13,13 +13,14 @@ void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, siz
 static void want_former_fingerprints(struct evd_call *call, struct evd_incoming_row *row,
                                      const struct evd_source_record *source) {
     evd_uuid *ids = row->keys.former_fingerprints;
-    struct evd_study_row former = *row->citation.record;
-    if (evd_is_registry_number(former.custom_id)) former.custom_id = (struct evd_text){0};
-    if (source->former_title.size_bytes > 0) former.title = source->former_title;
-    if (source->former_abstract.size_bytes > 0) former.abstract = source->former_abstract;
+    struct evd_study study = {.year = 0};
+    evd_study_set_fields(&study, row->citation.record, EVD_FIELDS_ALL);
+    if (evd_is_registry_number(study.custom_id)) study.custom_id = (struct evd_text){0};
+    if (source->former != NULL) evd_study_set_fields(&study, source->former, evd_study_row_fields(source->former));
+    const struct evd_study_row former = evd_study_row_of(&study);
     if (evd_study_row_equal_fields(&former, row->citation.record) != EVD_FIELDS_ALL)
         ids[EVD_FORMER_READING] = evd_study_row_fingerprint(&former, call->ids.project, EVD_FIELDS_ALL);
-    if (row->keys.holder.fields & EVD_FIELDS_DETAILS)
+    if (evd_study_row_fields(&former) & EVD_FIELDS_DETAILS)
         ids[EVD_FORMER_FIELDS] =
             evd_study_row_fingerprint(&former, call->ids.project, EVD_FIELDS_ALL & ~EVD_FIELDS_DETAILS);
     for (size_t i = 0; i < EVD_FORMER_FINGERPRINTS; i++)
@@ -39,8 +40,7 @@ void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct ev
     row->citation.added_at = call->now_ms;
     row->malformed = evd_study_row_normalise(record, evd_call_arena(call));
     evd_study_set_fields(&study, record, EVD_FIELDS_ALL);
-    if (source->former_title.size_bytes > 0)
-        study.former_title_key = evd_title_key(source->former_title, evd_call_arena(call));
+    if (source->former != NULL) study.former_title_key = evd_title_key(source->former->title, evd_call_arena(call));
     row->keys =
         (struct evd_match_record){.holder = evd_identity_holder_of(&study, evd_call_arena(call)),
                                   .fingerprint = evd_study_row_fingerprint(record, call->ids.project, EVD_FIELDS_ALL),

@@ -31,7 +31,7 @@ struct evd_matcher {
 
 /* Fingerprints under which earlier releases stored a record. */
 enum {
-    EVD_FORMER_READING, /* without a registry number, and with the source's former title and abstract */
+    EVD_FORMER_READING, /* without a registry number, and with the source's former fields */
     EVD_FORMER_FIELDS,  /* also without EVD_FIELDS_DETAILS */
     EVD_FORMER_FINGERPRINTS
 };
