@@ -8592,7 +8592,8 @@ paths:
       description: |-
         Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
         file of at most 50 MiB. A row finds its study by `studyId`, or else as an import would match it. A stage that is not
-        external is `Refused` with the reason `ownership`.
+        external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
+        is `ValidationFailed`, unless it holds nothing but studies and their `externalId`.
 
         Needs the role `admin`. The body has at most 50 MiB.
       parameters:
@@ -8663,6 +8664,14 @@ paths:
               maxLength: 600
               x-max-bytes: 600
               minLength: 1
+        - name: decision
+          in: query
+          description: The decision of every record in a file that has no decision column, such as one of Covidence's lists.
+          schema:
+            type: string
+            enum:
+              - include
+              - exclude
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
@@ -22466,7 +22475,7 @@ paths:
       summary: Export references as a workbook
       description: |-
         The table of `references.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
-        workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+        workbook is complete. Limits: 128 MiB of text. A text over 32,767 characters continues after the last column.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -24100,6 +24109,12 @@ components:
           maxLength: 500
           x-max-bytes: 500
           description: Why it did not commit.
+        reviewers:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/DecisionCount"
+          description: Those decisions by reviewer, for the first 500 reviewers.
     AffectedKind:
       type: string
       description: A `completed` session or vote, an `incomplete` session, or an unsaved `draft`.
@@ -25241,6 +25256,12 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Why they did.
+        reviewers:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/DecisionCount"
+          description: The decisions in the file's valid rows, new or not, for the first 500 reviewers.
     BulkResult:
       type: string
       description: What the update does, or would do, with a row.
@@ -26467,6 +26488,28 @@ components:
           format: uuid
           description: "At Include, claim this stage's form. Default: the form of the same stage, if any."
       additionalProperties: false
+    DecisionCount:
+      type: object
+      description: One reviewer's screening decisions.
+      required:
+        - reviewerId
+        - includes
+        - excludes
+      properties:
+        reviewerId:
+          type: string
+          format: uuid
+          description: The member.
+        includes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Decisions to include.
+        excludes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Decisions to exclude.
     DecisionReceipt:
       type: object
       description: A stored decision. It says nothing of other votes.
@@ -27807,9 +27850,12 @@ components:
         - `fieldTooLong`: The text is longer than a study can hold.
         - `tooManyCells`: The row has more cells than there are column names; a cell may lack its quotation marks.
         - `lostDigits`: The spreadsheet stored this identifier as a number and may have lost digits. Format the column as text.
+        - `spreadsheetError`: This is a spreadsheet's error value, such as #N/A or #REF!, and not data.
+        - `convertedToDate`: A spreadsheet turned this value into a date, as it does with 3-4. Format the column as text and enter it again.
+        - `missingContinuation`: This text continued in a cell after the last column, which is missing. Restore that cell, or empty this one.
         - `malformedEntry`: This BibTeX entry has an unbalanced brace or quote, or is cut off.
         - `outsideRecord`: These lines belong to no record: a start tag such as "TY  - " is missing before them.
-        - `unterminatedRecord`: The file ends inside this record: "ER  - " is missing. It may be cut off.
+        - `unterminatedRecord`: This record has no end, such as "ER  - ": the file ends inside it, or another starts in the middle of a line. It may be cut off.
       enum:
         - malformedId
         - duplicateId
@@ -27958,6 +28004,9 @@ components:
         - fieldTooLong
         - tooManyCells
         - lostDigits
+        - spreadsheetError
+        - convertedToDate
+        - missingContinuation
         - malformedEntry
         - outsideRecord
         - unterminatedRecord

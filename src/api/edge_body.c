@@ -14,6 +14,7 @@ static const struct {
     {EVD_TEXT_INIT("text/plain"), EVD_MEDIA_FILE},
     {EVD_TEXT_INIT("application/xml"), EVD_MEDIA_FILE},
     {EVD_TEXT_INIT("text/xml"), EVD_MEDIA_FILE},
+    {EVD_TEXT_INIT("application/vnd.citationstyles.csl+json"), EVD_MEDIA_FILE},
     {EVD_TEXT_INIT("application/nbib"), EVD_MEDIA_FILE},
     {EVD_TEXT_INIT("application/x-bibtex"), EVD_MEDIA_FILE},
     {EVD_TEXT_INIT("text/x-bibtex"), EVD_MEDIA_FILE},

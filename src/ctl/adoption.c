@@ -23,17 +23,19 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_load = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE) | EVD_CTL_TAKES(COLUMN) |
              EVD_CTL_TAKES(MEMBER) | EVD_CTL_TAKES(REVIEWER) | EVD_CTL_TAKES(IMPORT) | EVD_CTL_TAKES(SOURCE) |
              EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(DELIMITER) | EVD_CTL_TAKES(ENCODING) |
-             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING),
+             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING) | EVD_CTL_TAKES(DECISION),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE),
     .summary = "Load another tool's decisions and answers into a stage.",
     .details = "Reads a spreadsheet, or a reference file from a tool such as Rayyan or ASReview, into an external "
-               "stage, all or nothing. A row finds its study by studyId, or else as an import would match it. It runs "
+               "stage, all or nothing. For a list from Covidence, give --decision and --reviewer. A row finds its "
+               "study by studyId, or else as an import would match it. It runs "
                "as a bulk update, so `bulk-update show`, `cancel` and `undo` apply.",
     .run = load,
 };
 
 static enum evd_ctl_exit cutover(struct evd_ctl *ctl) {
-    static const char *const hidden[] = {"kind", "skipRefused", "counts", "result", "problems", "message", NULL};
+    static const char *const hidden[] = {"kind",     "skipRefused", "counts",    "result",
+                                         "problems", "message",     "reviewers", NULL};
     static const struct evd_ctl_column columns[] = {
         {"STUDY", "studyId"}, {"REVIEWER", "reviewerId"}, {"QUESTION", "question"}, {"WHY", "message"}};
     struct evd_ctl_call call =
@@ -49,6 +51,7 @@ static enum evd_ctl_exit cutover(struct evd_ctl *ctl) {
     if (!evd_ctl_print_json(ctl, &response)) {
         (void)json_object_update(response.json, report);
         evd_ctl_show_object(ctl, response.json, hidden);
+        evd_ctl_show_decision_counts(ctl, report);
         evd_ctl_show_table(ctl, json_object_get(report, "problems"), columns, sizeof columns / sizeof *columns);
     }
     if (strcmp(evd_ctl_member(response.json, "status"), "refused") == 0) {

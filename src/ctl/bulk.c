@@ -27,6 +27,14 @@ static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
     evd_ctl_show_table(ctl, lines, columns, sizeof columns / sizeof *columns);
 }
 
+void evd_ctl_show_decision_counts(struct evd_ctl *ctl, const json_t *report) {
+    static const struct evd_ctl_column columns[] = {
+        {"REVIEWER", "reviewerId"}, {"INCLUDES", "includes"}, {"EXCLUDES", "excludes"}};
+    const json_t *counts = json_object_get(report, "reviewers");
+    if (json_array_size(counts) > 0) (void)fputc('\n', stdout);
+    evd_ctl_show_table(ctl, counts, columns, sizeof columns / sizeof *columns);
+}
+
 /* A long value is shown from just before its first difference. */
 static json_t *excerpt(const char *value, const char *other) {
     size_t same = 0;
@@ -81,13 +89,14 @@ static enum evd_ctl_exit exit_of(struct evd_ctl *ctl, const json_t *operation, c
 
 /* Closes the response. */
 static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *response, bool all_rows) {
-    static const char *const hidden[] = {"kind",        "skipRefused",    "counts",           "result",
-                                         "requestedBy", "refusals",       "busyStudies",      "message",
-                                         "deadline",    "lastAppliedRow", "firstRestoredRow", NULL};
+    static const char *const hidden[] = {
+        "kind",    "skipRefused", "counts",         "result",           "requestedBy", "refusals", "busyStudies",
+        "message", "deadline",    "lastAppliedRow", "firstRestoredRow", "reviewers",   NULL};
     json_t *summary = json_object_get(json_object_get(response->json, "result"), "bulkUpdate");
     if (!evd_ctl_print_json(ctl, response)) {
         (void)json_object_update(response->json, summary);
         evd_ctl_show_object(ctl, response->json, hidden);
+        evd_ctl_show_decision_counts(ctl, summary);
         if (!all_rows) show_lines(ctl, json_object_get(summary, "refusals"));
         if (!all_rows) show_lines(ctl, json_object_get(summary, "busyStudies"));
     }
@@ -99,7 +108,8 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *resp
 
 static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
     static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_DELIMITER, EVD_CTL_OPTION_ENCODING,
-                                                 EVD_CTL_OPTION_SHEET, EVD_CTL_OPTION_REVIEWER};
+                                                 EVD_CTL_OPTION_SHEET, EVD_CTL_OPTION_REVIEWER,
+                                                 EVD_CTL_OPTION_DECISION};
     static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
                                                    EVD_CTL_OPTION_CODING};
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);

@@ -5,6 +5,19 @@
 
 #define MARKER_PREFIX "stage:"
 
+void evd_decision_counts_add(struct evd_decision_count **items, size_t *count,
+                             const struct evd_external_decision *decision, struct evd_arena *arena) {
+    size_t at = 0;
+    while (at < *count && !evd_uuid_equal((*items)[at].reviewer, decision->reviewer))
+        at++;
+    if (decision->verdict.value == 0 || at == EVD_LIMIT_PAGE) return;
+    if (at == *count)
+        *items = evd_list_put(arena, *items, count, sizeof **items, NULL,
+                              &(struct evd_decision_count){.reviewer = decision->reviewer});
+    (*items)[at].includes += decision->verdict.value == EVD_VERDICT_INCLUDE;
+    (*items)[at].excludes += decision->verdict.value == EVD_VERDICT_EXCLUDE;
+}
+
 evd_uuid evd_external_digest(const struct evd_answer_value *value) {
     struct evd_sha256 digest = evd_answer_digest(value, (struct evd_text){0});
     return evd_uuid_derive("externalValue", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);

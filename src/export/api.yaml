@@ -96,7 +96,7 @@ operations:
     summary: Export references as a workbook
     description: |
       The table of `references.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
-      workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+      workbook is complete. Limits: 128 MiB of text. A text over 32,767 characters continues after the last column.
     response: "(binary)"
   ExportReferencesCsv:
     tag: Exports

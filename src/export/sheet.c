@@ -17,6 +17,7 @@ enum {
     DISK_PER_CELL = 128,                  /* generous: the XML is on disk twice, beside the staged cells and the zip */
     DISK_PER_BYTE = 8,
     EXACT_DIGITS = 15,
+    CELL_CHARACTERS = 32767,
     CREATED_S = 946684800 /* fixed, so that the same data gives the same bytes */
 };
 
@@ -72,6 +73,19 @@ void evd_sheet_text(struct evd_sheet_writer *writer, struct evd_text text) {
         stage_cell(writer->csv.buffer, STAGED_TEXT, text);
     else
         evd_csv_write_cell(&writer->csv, text);
+}
+
+struct evd_text evd_sheet_fitting(const struct evd_sheet_writer *writer, struct evd_text text, size_t reserved) {
+    enum { ESCAPED = 7 }; /* the most that stage_cell makes of a character */
+    for (size_t at = 0, used = reserved; at < text.size_bytes && writer->is_xlsx; at++) {
+        uint8_t byte = (uint8_t)text.bytes[at], next = at + 1 < text.size_bytes ? (uint8_t)text.bytes[at + 1] : 0;
+        if ((byte & 0xC0) == 0x80) continue;
+        bool may_be_escaped =
+            (byte == '_' && next == 'x') || (byte == 0xEF && next == 0xBF) || (at == 0 && byte == '<');
+        used += may_be_escaped ? ESCAPED : byte >= 0xF0 ? 2 : 1; /* Excel counts UTF-16 units */
+        if (used > CELL_CHARACTERS) return (struct evd_text){text.bytes, at};
+    }
+    return text;
 }
 
 void evd_sheet_number(struct evd_sheet_writer *writer, struct evd_text decimal) {
@@ -178,6 +192,7 @@ struct conversion {
     lxw_format *text, *decimals[EXACT_DIGITS];
     lxw_row_t row;
     lxw_col_t column;
+    bool is_editable;
 };
 
 static lxw_format *add_format(lxw_workbook *book, const char *code) {
@@ -187,7 +202,11 @@ static lxw_format *add_format(lxw_workbook *book, const char *code) {
 }
 
 static lxw_error write_cell(struct conversion *to, char kind, const char *text) {
-    if (text[0] == '\0') return LXW_NO_ERROR;
+    bool keeps_text = to->is_editable && kind == STAGED_TEXT;
+    if (keeps_text && to->row == 0)
+        (void)worksheet_set_column(to->sheet, to->column, to->column, LXW_DEF_COL_WIDTH, to->text);
+    if (text[0] == '\0')
+        return keeps_text ? worksheet_write_blank(to->sheet, to->row, to->column, to->text) : LXW_NO_ERROR;
     if (kind == STAGED_NUMBER) {
         const char *point = strchr(text, '.');
         int places = point == NULL ? 0 : (int)strlen(point + 1);
@@ -226,7 +245,7 @@ static struct evd_outcome convert(struct evd_export_sheet *sheet, struct evd_cal
     if (sheet->workbook == NULL || fseek(sheet->cells, 0, SEEK_SET) != 0) return no_space;
     lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = (char *)(uintptr_t)directory_of(call)};
     const char *path = evd_text_print(evd_call_arena(call), "/proc/self/fd/%d", fileno(sheet->workbook)).bytes;
-    struct conversion to = {.book = workbook_new_opt(path, &options)};
+    struct conversion to = {.book = workbook_new_opt(path, &options), .is_editable = sheet->is_editable};
     if (to.book == NULL) evd_arena_exhausted(evd_call_arena(call));
     lxw_error error = write_cells(&to, sheet->cells), closed = workbook_close(to.book);
     if (error == LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED || error == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE)

@@ -21,7 +21,8 @@ extern const struct evd_parameter evd_parameter_bom;
 /* Lives in the call's arena, which closes its files. */
 struct evd_export_sheet {
     bool is_xlsx, is_raw, has_bom;
-    bool is_staged; /* all rows are written: call only evd_sheet_refuse and evd_sheet_send from now on */
+    bool is_editable; /* XLSX: text columns have the Text format in their empty cells too, so 007 can be typed */
+    bool is_staged;   /* all rows are written: call only evd_sheet_refuse and evd_sheet_send from now on */
     FILE *cells, *workbook;
     size_t staged_bytes, disk_bytes, sent_bytes;
     struct evd_text piece; /* of the workbook, for this run */
@@ -40,6 +41,9 @@ void evd_sheet_start(const struct evd_export_sheet *sheet, struct evd_buffer *ou
 
 struct evd_sheet_writer evd_sheet_writer(const struct evd_export_sheet *sheet, struct evd_buffer *out);
 void evd_sheet_text(struct evd_sheet_writer *writer, struct evd_text text);
+
+/** The start of the text that fits in one cell beside `reserved` more characters. All of it in CSV. */
+struct evd_text evd_sheet_fitting(const struct evd_sheet_writer *writer, struct evd_text text, size_t reserved);
 
 /** A numeric cell if a spreadsheet can show the decimal digit for digit, otherwise text. */
 void evd_sheet_number(struct evd_sheet_writer *writer, struct evd_text decimal);

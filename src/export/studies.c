@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/study.h"
 #include "evidenced/formats/reference_write.h"
+#include "evidenced/formats/spreadsheet.h"
 
 static const struct evd_study_removal *removal_at_cut(struct evd_call *call, const struct evd_study *study) {
     if (study->event_count == 0) return NULL;
@@ -40,6 +41,7 @@ bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stre
     struct evd_export_part *part = page->part = &stream->part;
     const struct evd_study_table *table = part->source->table;
     size_t done = 0;
+    stream->sheet.is_editable = table->is_editable;
     page->writer = evd_sheet_writer(&stream->sheet, out);
     if (!part->has_header) evd_sheet_start(&stream->sheet, out);
     if (!part->has_header && table->header != NULL) {
@@ -60,12 +62,32 @@ static void references_header(struct evd_study_export_page *page) {
         evd_sheet_header(&page->writer, evd_reference_column_name(i));
 }
 
+/* Writes what fits in a cell, and returns the text of the cell that must continue it, if any. */
+static struct evd_text write_start(struct evd_sheet_writer *writer, const char *column, struct evd_text text) {
+    struct evd_arena *arena = writer->csv.buffer->arena;
+    if (evd_sheet_fitting(writer, text, 0).size_bytes == text.size_bytes) {
+        evd_sheet_text(writer, text);
+        return EVD_TEXT("");
+    }
+    struct evd_text start = evd_sheet_fitting(writer, text, strlen(EVD_CELL_CONTINUES));
+    struct evd_text rest = {text.bytes + start.size_bytes, text.size_bytes - start.size_bytes};
+    evd_sheet_text(writer, evd_text_print(arena, EVD_TEXT_FMT EVD_CELL_CONTINUES, EVD_TEXT_ARG(start)));
+    return evd_text_print(arena, EVD_CELL_CONTINUATION EVD_TEXT_FMT, column, EVD_TEXT_ARG(rest));
+}
+
 static size_t reference_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    struct evd_text continuations[EVD_REFERENCE_COLUMNS] = {{0}};
     page->writer.csv.is_reversible = true;
     for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++) {
         struct evd_text cell = evd_reference_cell(entry->study, i, page->writer.csv.buffer->arena);
-        (strcmp(evd_reference_column_name(i), "year") == 0 ? evd_sheet_number : evd_sheet_text)(&page->writer, cell);
+        if (strcmp(evd_reference_column_name(i), "year") == 0)
+            evd_sheet_number(&page->writer, cell);
+        else
+            continuations[i] = write_start(&page->writer, evd_reference_column_name(i), cell);
     }
+    for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++)
+        while (continuations[i].size_bytes > 0)
+            continuations[i] = write_start(&page->writer, evd_reference_column_name(i), continuations[i]);
     evd_sheet_end_row(&page->writer);
     return 1;
 }
@@ -94,6 +116,6 @@ static size_t status_row(struct evd_study_export_page *page, const struct evd_st
     return 1;
 }
 
-EVD_STUDY_SOURCE(references, .header = references_header, .rows = reference_row);
+EVD_STUDY_SOURCE(references, .is_editable = true, .header = references_header, .rows = reference_row);
 EVD_STUDY_SOURCE(references_ris, .rows = ris_record);
 EVD_STUDY_SOURCE(studies, .lists_removed = true, .header = status_header, .rows = status_row);

@@ -23,6 +23,7 @@ struct evd_study_export_page {
 
 struct evd_study_table {
     bool lists_removed;
+    bool is_editable; /* it may come back as a bulk update */
     void (*read)(struct evd_call *call, const struct evd_export_part *part,
                  struct evd_study_export_page *page);   /* may be NULL */
     void (*header)(struct evd_study_export_page *page); /* may be NULL */

@@ -102,7 +102,7 @@ static struct evd_text clean_pmid(struct evd_text text, bool is_guess) {
 static bool is_placeholder(struct evd_text text) {
     return evd_text_equal(text, EVD_TEXT("NA")) || evd_text_equal(text, EVD_TEXT("nan")) ||
            evd_text_equal(text, EVD_TEXT("NULL")) ||
-           is_listed(text, "N/A|#N/A|[No abstract available]|[No author name available]");
+           is_listed(text, "N/A|[No abstract available]|[No author name available]");
 }
 
 struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_text value, bool is_guess) {
@@ -126,6 +126,10 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
         return begins(value, "WOS:") || begins(value, "2-s2.0-") || begins(value, "CN-") ? value : nothing;
     if (field == EVD_REFERENCE_OPEN_ALEX_ID) return is_url(value) ? value : nothing;
     return contains(value, "://") ? nothing : value; /* a PDF path, not a link such as internal-pdf:// */
+}
+
+bool evd_reference_is_prose(enum evd_reference_field field) {
+    return field <= EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_JOURNAL || field == EVD_REFERENCE_KEYWORDS;
 }
 
 bool evd_reference_is_identifier(enum evd_reference_field field) {

@@ -5,6 +5,7 @@
 #define FORMATS_FIELDS_H
 
 #include "evidenced/formats/references.h"
+#include "evidenced/formats/spreadsheet.h"
 
 enum evd_reference_field {
     /* The members of study_row, in its order. */
@@ -50,7 +51,8 @@ struct evd_vocabulary {
 
 extern const struct evd_vocabulary evd_vocabulary_table, evd_vocabulary_ris, evd_vocabulary_medline, evd_vocabulary_wos,
     evd_vocabulary_endnote, evd_vocabulary_refworks, evd_vocabulary_ovid, evd_vocabulary_bibtex,
-    evd_vocabulary_endnote_xml, evd_vocabulary_pubmed_xml;
+    evd_vocabulary_endnote_xml, evd_vocabulary_pubmed_xml, evd_vocabulary_ictrp_xml, evd_vocabulary_ovid_labelled,
+    evd_vocabulary_csl;
 
 /* Lower is better. */
 enum { EVD_RANK_NONE, EVD_RANK_MAPPED, EVD_RANK_BEST, EVD_RANK_GUESS = 128 };
@@ -65,6 +67,9 @@ enum evd_reference_field evd_reference_field_named(struct evd_text key);
 /** The part of a trimmed value that belongs in the field; empty for a placeholder or a wrong guess. Borrows. */
 struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_text value, bool is_guess);
 
+/** Is it prose or names, in which HTML entities are decoded? */
+bool evd_reference_is_prose(enum evd_reference_field field);
+
 bool evd_reference_is_identifier(enum evd_reference_field field);
 
 /** Is a cleaned value a well-formed year or identifier? True for other fields. */
@@ -72,9 +77,6 @@ bool evd_reference_is_valid(enum evd_reference_field field, struct evd_text valu
 
 /** Is it empty, or a placeholder such as `NA` or `-`? */
 bool evd_given_is_none(struct evd_text text);
-
-/** `2019` for `2019.0`; anything else unchanged. */
-struct evd_text evd_given_whole(struct evd_text text);
 
 enum evd_year { EVD_YEAR_GIVEN, EVD_YEAR_NONE, EVD_YEAR_MALFORMED };
 

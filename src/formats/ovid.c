@@ -16,6 +16,10 @@ static struct evd_text after(struct evd_text text, const char *word) {
     return tail(text, find(text, word) + strlen(word));
 }
 
+bool evd_ovid_is_counter(struct evd_text line) {
+    return consume(&line, "<") && span_digits(line) > 0 && equals(tail(line, span(line, "0123456789. ")), ">");
+}
+
 static bool starts_with_volume(struct evd_text text) {
     size_t digits = span_digits(text);
     return digits > 0 && (is_among(char_at(text, digits), "(:,") || begins(tail(text, digits), " (") ||
@@ -32,7 +36,13 @@ static void add_numbers(struct evd_record_builder *builder, struct evd_text rest
         rest = after(rest, ")");
     }
     struct evd_text pages = consume(&rest, ":") ? rest : after(rest, contains(rest, "(pp ") ? "(pp " : " pp. ");
-    add(builder, "SO/pages", until(pages, ",.;)"));
+    pages = until(pages, ",.;)");
+    struct evd_text year = after(pages, " ");
+    if (span_digits(year) == 4 && is_digit(char_at(until(pages, " "), find_any(pages, " ") - 1))) {
+        add(builder, "SO/year", head(year, 4)); /* `12-19 2020 Feb` */
+        pages = until(pages, " ");
+    }
+    add(builder, "SO/pages", pages);
     while ((rest = after(rest, ", ")).size_bytes > 0) {
         struct evd_text date = until(rest, ",:");
         if (!begins(date, "pp") && char_at(date, span_digits(date)) != '-') add(builder, "SO/year", date);

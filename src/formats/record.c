@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/reference_features.h"
 #include "evidenced/domain/study_identity.h"
+#include "formats/entities.h"
 
 #include <assert.h>
 
@@ -55,6 +56,7 @@ static void clear_slots(struct evd_slot *slots, size_t count, struct evd_arena *
 
 void evd_builder_begin(struct evd_record_builder *builder) {
     evd_arena_reset(builder->rows);
+    if (builder->decoded.arena == NULL) evd_buffer_init(&builder->decoded, builder->arena, 0);
     clear_slots(builder->slots, EVD_REFERENCE_SLOTS, builder->arena);
     clear_slots(builder->former, EVD_REFERENCE_FIELDS, builder->arena);
     builder->digest = 0;
@@ -90,6 +92,13 @@ static const char *separator_of(enum evd_reference_field field) {
                                                                                                                 : NULL;
 }
 
+static bool is_damaged(const struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text value,
+                       enum evd_error_code *ret_code) {
+    if (field == EVD_REFERENCE_END_PAGE) field = EVD_REFERENCE_PAGES;
+    bool may_be_date = builder->is_table && field < EVD_REFERENCE_FIELDS;
+    return evd_spreadsheet_is_damaged(may_be_date ? evd_type_study_row.fields[field].key : "", value, ret_code);
+}
+
 static void store(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_column *column,
                   uint8_t rank, struct evd_text value) {
     struct evd_slot *slot = &builder->slots[field];
@@ -97,6 +106,11 @@ static void store(struct evd_record_builder *builder, enum evd_reference_field f
     bool is_better = slot->rank == EVD_RANK_NONE || rank < slot->rank;
     if (value.size_bytes == 0 || (!is_better && (rank > slot->rank || separator == NULL))) return;
     if (!is_better && field == EVD_REFERENCE_ABSTRACT && evd_text_equal(value, value_of(builder, field))) return;
+    enum evd_error_code damage;
+    if (is_damaged(builder, field, value, &damage)) {
+        if (rank < EVD_RANK_GUESS && slot->rank == EVD_RANK_NONE) set_problem(slot, column, damage);
+        return;
+    }
     /* Part of an identifier or link is of no use. */
     bool too_long = value.size_bytes > max_bytes(field) && field >= EVD_REFERENCE_CUSTOM_ID &&
                     field <= EVD_REFERENCE_PDF_RELATIVE_PATH;
@@ -191,6 +205,8 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
     add_to_digest(builder, column->name, value);
     if (builder->is_exact && column->label == 0 && !column->is_mapped && equals(column->name, "labels"))
         add_exported_labels(builder, column, value);
+    if (column->label != 0 && evd_spreadsheet_is_error(value))
+        set_problem(&builder->labels[column->label - 1], column, EVD_ERROR_SPREADSHEET_ERROR);
     if (column->label != 0) append(&builder->labels[column->label - 1], column, "; ", value, EVD_LIMIT_NAME_BYTES);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_SLOTS; field++) {
         uint8_t rank = column->ranks[field];
@@ -205,6 +221,9 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
         } else if (field == EVD_REFERENCE_GIVEN_NAME) {
             append(&builder->slots[EVD_REFERENCE_AUTHORS], column, ", ", value, max_bytes(EVD_REFERENCE_AUTHORS));
             column->read_as = "authors";
+        } else if (evd_reference_is_prose(field) && !builder->is_exact) {
+            store(builder, field, column, rank,
+                  evd_reference_clean(field, evd_entities_decode(value, &builder->decoded), is_guess));
         } else {
             store(builder, field, column, rank,
                   builder->is_exact ? value : evd_reference_clean(field, value, is_guess));
@@ -331,7 +350,7 @@ void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_ref
 /* A study needs a whole title or a valid identifier. */
 static void check_identity(const struct evd_record_builder *builder, struct evd_reference_row *row) {
     enum evd_reference_field cause = EVD_REFERENCE_TITLE;
-    if (builder->slots[cause].problem_column == NULL) {
+    if (builder->slots[cause].problem_column == NULL || !evd_builder_has(builder, cause)) {
         if (evd_builder_has(builder, EVD_REFERENCE_TITLE)) return;
         for (enum evd_reference_field field = EVD_REFERENCE_CUSTOM_ID; evd_reference_is_identifier(field); field++) {
             if (evd_builder_has(builder, field)) return;

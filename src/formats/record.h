@@ -38,6 +38,8 @@ struct evd_record_builder {
     bool has_study_id;                            /* as the records of our exports do */
     bool in_lines;                                /* positions are lines, not rows */
     bool is_exact;                                /* values come from our own export and are not cleaned */
+    struct evd_buffer decoded;                    /* the value being added, without entities */
+    bool is_table;                                /* it may have been through a spreadsheet */
 };
 
 /** Register a column and rank it by the vocabulary and the user's mappings. There must be room for it. */

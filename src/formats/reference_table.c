@@ -169,6 +169,7 @@ void evd_reference_table_open(struct evd_references *references) {
     const struct evd_reference_options *options = &references->options;
     struct evd_table_options how = {.is_known = evd_reference_column_is_known,
                                     .context = options,
+                                    .may_be_export = true,
                                     .delimiter = options->delimiter,
                                     .prefers_tabs = options->format == EVD_REFERENCE_TSV,
                                     .sheet = options->sheet,
@@ -181,6 +182,7 @@ void evd_reference_table_open(struct evd_references *references) {
     references->format = header->format;
     references->next = header->is_vertical ? next_vertical : next_row;
     references->builder.vocabulary = &evd_vocabulary_table;
+    references->builder.is_table = true;
     references->builder.is_exact = header->is_export;
     if (header->is_vertical) return;
     for (size_t i = 0; i < header->count; i++)

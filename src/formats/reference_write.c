@@ -1,5 +1,7 @@
 #include "evidenced/formats/reference_write.h"
 
+#include "formats/authors.h"
+#include "formats/entities.h"
 #include "formats/fields.h"
 #include "formats/scan.h"
 
@@ -10,7 +12,7 @@ enum { LABELS_COLUMN = EVD_REFERENCE_COLUMNS - 1 };
 static void percent_encode(struct evd_text value, const char *reserved, struct evd_buffer *out) {
     for (size_t i = 0; i < value.size_bytes; i++) {
         uint8_t byte = (uint8_t)value.bytes[i];
-        if (byte < ' ' || is_among(value.bytes[i], reserved))
+        if (byte < ' ' || (i > 0 && begins(tail(value, i - 1), "Y  -")) || is_among(value.bytes[i], reserved))
             evd_buffer_print(out, "%%%02X", byte);
         else
             evd_buffer_add_byte(out, byte);
@@ -53,19 +55,45 @@ struct evd_text evd_reference_cell(const struct evd_study *study, size_t column,
 
 /* Line breaks become spaces, so that text cannot start a tag. True if the reader gets the value back unchanged. */
 static bool write_tag(const char *tag, enum evd_reference_field field, struct evd_text value, struct evd_buffer *out) {
+    bool is_exact = true;
     evd_buffer_print(out, "%s  -", tag);
     for (struct evd_text rest = value; rest.size_bytes > 0;) {
         evd_buffer_add_byte(out, ' ');
-        evd_buffer_add_text(out, take_line(&rest));
+        struct evd_text line = take_line(&rest), start;
+        for (; (start = head(line, find(line, "TY  -"))).size_bytes < line.size_bytes; is_exact = false) {
+            evd_buffer_add_text(out, head(line, start.size_bytes + strlen("TY"))); /* would start a record */
+            line = tail(line, start.size_bytes + strlen("TY "));
+        }
+        evd_buffer_add_text(out, line);
     }
     evd_buffer_add_text(out, EVD_TEXT("\r\n"));
-    return value.size_bytes > 0 &&
+    if (evd_reference_is_prose(field) && contains(value, "&")) {
+        struct evd_buffer decoded;
+        evd_buffer_init(&decoded, out->arena, value.size_bytes);
+        is_exact &= evd_text_equal(value, evd_entities_decode(value, &decoded));
+    }
+    return is_exact && value.size_bytes > 0 &&
            evd_text_equal(value, evd_reference_clean(field, strip(until(value, "\r\n")), false));
+}
+
+/* The reader joins them with "; ". */
+static bool write_authors(const char *tag, struct evd_text list, struct evd_buffer *out) {
+    struct evd_authors authors;
+    struct evd_text unmatched = list;
+    bool is_exact = true;
+    evd_authors_init(&authors, list);
+    for (struct evd_text name; (name = evd_authors_next(&authors)).size_bytes > 0;) {
+        is_exact &= write_tag(tag, EVD_REFERENCE_AUTHORS, name, out);
+        is_exact &= (unmatched.bytes == list.bytes || consume(&unmatched, "; ")) && unmatched.bytes == name.bytes;
+        unmatched = tail(unmatched, name.size_bytes);
+    }
+    return is_exact && unmatched.size_bytes == 0;
 }
 
 static bool write_field(const char *tag, enum evd_reference_field field, struct evd_text value,
                         struct evd_buffer *out) {
     bool is_exact = true;
+    if (field == EVD_REFERENCE_AUTHORS) return write_authors(tag, value, out);
     if (field == EVD_REFERENCE_PMID) {
         (void)write_tag(tag, field, evd_text_print(out->arena, "PMID:" EVD_TEXT_FMT, EVD_TEXT_ARG(value)), out);
         return true;
@@ -76,8 +104,7 @@ static bool write_field(const char *tag, enum evd_reference_field field, struct 
         return write_tag("EP", field, last, out) && !evd_text_equal(first, last);
     }
     while (value.size_bytes > 0) {
-        bool is_list = field == EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_KEYWORDS;
-        struct evd_text item = is_list ? head(value, find(value, "; ")) : value;
+        struct evd_text item = field == EVD_REFERENCE_KEYWORDS ? head(value, find(value, "; ")) : value;
         is_exact &= write_tag(tag, field, item, out);
         value = tail(value, item.size_bytes + strlen("; "));
     }

@@ -1,18 +1,22 @@
 /*
- * References from PubMed XML and EndNote XML. Each element that holds text becomes a value named `parent/element`.
+ * References from the XML of PubMed, EndNote and the WHO trial portal (ICTRP). Each element that holds text becomes a
+ * value named `parent/element`.
  */
 #include "formats/references_private.h"
 #include "formats/xml.h"
 
-enum { NAME_BYTES = 40, VALUE_BYTES = 256 * 1024 };
+enum { NAME_BYTES = 40, VALUE_BYTES = EVD_REFERENCE_NOTES_BYTES + 4 };
 
 static const struct schema {
     const char *format, *roots, *records;
     const struct evd_vocabulary *vocabulary;
+    const char *sections; /* elements whose name introduces their text in the abstract */
 } schemas[] = {
-    {"pubmed-xml", "PubmedArticleSet|PubmedBookArticleSet|PubmedArticle", "PubmedArticle|PubmedBookArticle",
-     &evd_vocabulary_pubmed_xml},
-    {"endnote-xml", "xml|records", "record", &evd_vocabulary_endnote_xml},
+    {"pubmed-xml", "PubmedArticleSet|PubmedBookArticleSet|PubmedArticle|PubmedBookArticle",
+     "PubmedArticle|PubmedBookArticle", &evd_vocabulary_pubmed_xml, ""},
+    {"endnote-xml", "xml|records|record", "record", &evd_vocabulary_endnote_xml, ""},
+    {"ictrp-xml", "Trials_downloaded_from_ICTRP", "Trial", &evd_vocabulary_ictrp_xml,
+     "Study_type|Study_design|Inclusion_Criteria|Exclusion_Criteria|Condition|Intervention|Primary_outcome"},
 };
 
 struct xml_parser {
@@ -20,7 +24,7 @@ struct xml_parser {
     struct evd_xml *xml;
     struct evd_xml_event event;
     char names[EVD_XML_DEPTH + 1][2 * NAME_BYTES + 2]; /* of the open elements, by depth */
-    struct evd_buffer value;
+    struct evd_buffer value, section;
 };
 
 /* EndNote exports control characters that were pasted into it, although XML forbids them. */
@@ -58,6 +62,23 @@ static void enter_element(struct xml_parser *parser) {
         evd_buffer_print(&parser->value, EVD_TEXT_FMT ": ", EVD_TEXT_ARG(evd_table_shown(label)));
 }
 
+/* `Primary outcome: …`, with the registry's `<br>` as line breaks. Empty if there is no text. */
+static struct evd_text section_text(struct xml_parser *parser, const char *name) {
+    struct evd_buffer *out = &parser->section;
+    out->size_bytes = 0;
+    for (; *name != '\0'; name++)
+        evd_buffer_add_byte(out, *name == '_' ? ' ' : (uint8_t)*name);
+    size_t name_bytes = out->size_bytes;
+    for (struct evd_text rest = evd_buffer_text(&parser->value); rest.size_bytes > 0;) {
+        size_t end = find(rest, "<br>");
+        struct evd_text line = strip(head(rest, end));
+        if (line.size_bytes > 0) evd_buffer_add_text(out, evd_text_from(out->size_bytes == name_bytes ? ": " : "\n"));
+        evd_buffer_add_text(out, line);
+        rest = tail(rest, end + strlen("<br>"));
+    }
+    return out->size_bytes == name_bytes ? EVD_TEXT("") : evd_buffer_text(out);
+}
+
 /* Add all the text from the current event to the end of the element at `depth`. */
 static void read_value(struct evd_references *references, struct xml_parser *parser, size_t depth) {
     char name[2 * sizeof *parser->names];
@@ -65,8 +86,11 @@ static void read_value(struct evd_references *references, struct xml_parser *par
     do {
         if (parser->event.kind == EVD_XML_TEXT) add_text(&parser->value, parser->event.text);
     } while (evd_xml_next_in(parser->xml, depth, &parser->event));
+    struct evd_text value = evd_buffer_text(&parser->value);
+    if (is_listed(evd_text_from(parser->names[depth]), parser->schema->sections))
+        value = section_text(parser, parser->names[depth]);
     if (snprintf(name, sizeof name, "%s%s%s", parent, parent[0] == '\0' ? "" : "/", parser->names[depth]) > 0)
-        evd_builder_add_named(&references->builder, evd_text_from(name), evd_buffer_text(&parser->value));
+        evd_builder_add_named(&references->builder, evd_text_from(name), value);
     parser->value.size_bytes = 0;
 }
 
@@ -100,6 +124,7 @@ void evd_reference_xml_open(struct evd_references *references) {
     struct xml_parser *parser = references->parser = EVD_NEW(source->arena, struct xml_parser);
     evd_source_skip(source, find_any(evd_source_peek(source), "<"));
     evd_buffer_init(&parser->value, source->arena, 0);
+    evd_buffer_init(&parser->section, source->arena, 0);
     parser->xml = evd_xml_new(source, read_source, source);
     if (!evd_xml_next(parser->xml, &parser->event)) return;
     for (size_t i = 0; i < sizeof schemas / sizeof *schemas; i++) {
@@ -112,6 +137,6 @@ void evd_reference_xml_open(struct evd_references *references) {
     }
     evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
                      "The file starts with <" EVD_TEXT_FMT
-                     ">, so it is neither PubMed XML nor EndNote XML. Export the records as RIS or CSV.",
+                     ">, so it is not the XML of PubMed, EndNote or ICTRP. Export the records as RIS or CSV.",
                      EVD_TEXT_ARG(evd_table_shown(parser->event.text)));
 }

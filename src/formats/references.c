@@ -30,6 +30,47 @@ bool evd_references_fail_mixed(struct evd_references *references, int64_t line) 
                             (long long)line);
 }
 
+bool evd_references_check_line(struct evd_references *references, struct evd_text line, int64_t number) {
+    struct evd_table_place place = {.in_lines = true, .row = number};
+    if (line.size_bytes >= EVD_TABLE_RECORD_BYTES)
+        return evd_source_fail(references->source, EVD_ERROR_RECORD_TOO_LARGE, place, EVD_TABLE_RECORD_BYTES);
+    return !has_nul(line) || evd_source_fail(references->source, EVD_ERROR_NUL_BYTE, place, 0);
+}
+
+/* "PMID" or "DOI" if the text starts with nothing but those, otherwise NULL. */
+static const char *listed_identifier(struct evd_text text) {
+    static const char separators[] = " \t\r\n,;\"";
+    enum { PMID_DIGITS = 9 };
+    size_t words = 0, pmids = 0, dois = 0;
+    for (; words < DETECTION_LINES && (text = tail(text, span(text, separators))).size_bytes > 0; words++) {
+        if (consume(&text, "PMID") || consume(&text, "doi:")) text = tail(text, span(text, ": "));
+        bool is_doi = begins(text, "10.") || begins(text, "https://doi.org/");
+        struct evd_text word = until(text, is_doi ? " \t\r\n" : separators);
+        dois += is_doi && contains(word, "/");
+        pmids += word.size_bytes <= PMID_DIGITS && span_digits(word) == word.size_bytes;
+        text = tail(text, word.size_bytes);
+    }
+    return words == 0 ? NULL : pmids == words ? "PMID" : dois == words ? "DOI" : NULL;
+}
+
+static void explain_missing_header(struct evd_references *references) {
+    struct evd_source *source = references->source;
+    struct evd_table_refusal error = source->error;
+    source->failed = false;
+    evd_source_rewind(source);
+    const char *identifier = source->is_zip ? NULL : listed_identifier(evd_source_peek(source));
+    if (identifier != NULL)
+        error.message = evd_text_print(source->arena,
+                                       "The file is a list of %ss, without titles or abstracts. Export the whole "
+                                       "records (in PubMed, choose the format \"PubMed\"). To import only the "
+                                       "identifiers, put one on each line, below the heading %s.",
+                                       identifier, identifier);
+    else if (references->options.format == EVD_REFERENCE_RIS)
+        error = evd_table_refuse(EVD_ERROR_NO_RECORD, (struct evd_table_place){0}, 0, source->arena);
+    source->error = error;
+    source->failed = true;
+}
+
 /* The first characteristic line decides, so that a provider's preamble and records quoted in a cell do not. */
 static void open_parser(struct evd_references *references) {
     struct evd_source *source = references->source;
@@ -38,15 +79,20 @@ static void open_parser(struct evd_references *references) {
         evd_reference_xml_open(references);
         return;
     }
-    size_t brackets = span(text, "[{ \t\r\n");
-    if (brackets > 0 && char_at(text, brackets) == '"')
-        evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
-                         "The file is JSON. Export the records as RIS, BibTeX or CSV.");
+    if (evd_csl_json_detect(text)) {
+        evd_csl_json_open(references);
+        return;
+    }
     bool in_quotes = false, has_header = false, has_query = false;
     for (size_t i = 0; i < DETECTION_LINES && text.size_bytes > 0; i++) {
         bool is_bibtex = evd_bibtex_detect(text);
+        if (!in_quotes && evd_ovid_labelled_detect(text)) {
+            evd_ovid_labelled_open(references);
+            return;
+        }
+        const struct evd_dialect *dialect = evd_tagged_detect_untyped(text);
         struct evd_text line = strip(take_line(&text));
-        const struct evd_dialect *dialect = evd_tagged_detect(line);
+        if (dialect == NULL) dialect = evd_tagged_detect(line);
         if (dialect != NULL && !in_quotes) {
             evd_tagged_open(references, dialect);
             return;
@@ -64,8 +110,7 @@ static void open_parser(struct evd_references *references) {
     evd_reference_table_open(references);
     bool is_no_table = source->failed &&
                        (source->error.code == EVD_ERROR_NO_HEADER || source->error.code == EVD_ERROR_NO_KNOWN_COLUMN);
-    if (is_no_table && references->options.format == EVD_REFERENCE_RIS)
-        source->error = evd_table_refuse(EVD_ERROR_NO_RECORD, (struct evd_table_place){0}, 0, source->arena);
+    if (is_no_table) explain_missing_header(references);
 }
 
 static void check_mapped_fields(struct evd_references *references) {

@@ -22,6 +22,9 @@ struct evd_references {
 /** The tagged format that this trimmed line is characteristic of, or NULL. */
 const struct evd_dialect *evd_tagged_detect(struct evd_text line);
 
+/** Does the text start with JSON? */
+bool evd_csl_json_detect(struct evd_text text);
+
 /** Does the text start with `@type{`? */
 bool evd_bibtex_detect(struct evd_text text);
 
@@ -34,12 +37,26 @@ bool evd_references_starts_table(const struct evd_references *references, struct
 /** Refuse a file that changes format at this line. Returns false. */
 bool evd_references_fail_mixed(struct evd_references *references, int64_t line);
 
+/** Refuse a line that is too long or not text. */
+bool evd_references_check_line(struct evd_references *references, struct evd_text line, int64_t number);
+
+/** EndNote's format, if the text starts with a record of it that does not start with %0. Otherwise NULL. */
+const struct evd_dialect *evd_tagged_detect_untyped(struct evd_text text);
+
+/** Does the text start with a record of Ovid's that has spelled-out field names? */
+bool evd_ovid_labelled_detect(struct evd_text text);
+
+/** Is the trimmed line Ovid's record number, `<12>`? */
+bool evd_ovid_is_counter(struct evd_text line);
+
 /** Add the journal, year, volume, issue and pages in Ovid's SO line. */
 void evd_ovid_add_source(struct evd_record_builder *builder, struct evd_text source);
 
 /* Errors go to the source. */
 void evd_tagged_open(struct evd_references *references, const struct evd_dialect *dialect);
 void evd_bibtex_open(struct evd_references *references);
+void evd_ovid_labelled_open(struct evd_references *references);
+void evd_csl_json_open(struct evd_references *references);
 void evd_reference_xml_open(struct evd_references *references);
 void evd_reference_table_open(struct evd_references *references);
 

@@ -110,6 +110,10 @@ static inline bool begins(struct evd_text text, const char *prefix) {
     return equals(head(text, strlen(prefix)), prefix);
 }
 
+static inline bool ends(struct evd_text text, const char *suffix) {
+    return equals(tail(text, text.size_bytes - strlen(suffix)), suffix);
+}
+
 /** Remove the prefix if it is there. */
 static inline bool consume(struct evd_text *text, const char *prefix) {
     if (!begins(*text, prefix)) return false;

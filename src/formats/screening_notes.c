@@ -39,6 +39,10 @@ static bool parse_rayyan_votes(struct evd_text text, struct evd_screening_notes 
     return !has_braces || take_token(&text, "}");
 }
 
+struct evd_text evd_screening_notes_covidence_reason(struct evd_text text) {
+    return skip_past_last(&text, "Exclusion reason:") ? strip(until(text, ";\r\n")) : (struct evd_text){0};
+}
+
 bool evd_screening_notes_parse(struct evd_text text, struct evd_screening_notes *notes) {
     notes->count = 0;
     notes->reason = EVD_TEXT("");

@@ -103,7 +103,7 @@ static void close_converter(void *context) {
 
 static void open_converter(struct evd_source *source) {
     source->window_bytes = limit_or(4 * source->content.size_bytes + CHARACTER_BYTES, 2 * EVD_TABLE_RECORD_BYTES);
-    source->window = evd_arena_alloc(source->arena, source->window_bytes);
+    source->window = evd_arena_alloc(source->arena, source->window_bytes + CHARACTER_BYTES); /* for the flush */
     source->converter = (iconv_t)-1;
     evd_arena_defer(source->arena, close_converter, source);
     if (strchr(source->encoding, '/') == NULL) source->converter = iconv_open("UTF-8", source->encoding);
@@ -140,6 +140,9 @@ static bool convert(struct evd_source *source, size_t most_bytes) {
     size_t in_left = most_bytes, out_left = source->window_bytes - source->text.size_bytes;
     bool ok = iconv(source->converter, &in, &in_left, &out, &out_left) != (size_t)-1 || errno == E2BIG;
     source->raw = tail(source->raw, most_bytes - in_left);
+    /* Windows-1255 and 1258 hold a letter back, in case a combining mark follows. */
+    out_left += CHARACTER_BYTES;
+    if (source->raw.size_bytes == 0) ok &= iconv(source->converter, NULL, NULL, &out, &out_left) != (size_t)-1;
     source->text.size_bytes += (size_t)(out - start);
     return ok && evd_text_is_utf8((struct evd_text){start, (size_t)(out - start)});
 }

@@ -3,6 +3,7 @@
  */
 #include "evidenced/base/uuid.h"
 #include "evidenced/formats/csv_write.h"
+#include "evidenced/formats/spreadsheet.h"
 #include "formats/table_private.h"
 
 enum { HEADER_SEARCH_ROWS = 100, LONGEST_NAME_BYTES = 80, VERTICAL_NAMES = 3 };
@@ -20,7 +21,7 @@ bool evd_table_add_cell(struct evd_table *table, struct evd_table_cell cell) {
     if (cell.text.size_bytes > table->options.max_cell_bytes)
         return evd_table_fail(table, EVD_ERROR_CELL_TOO_LARGE, table->options.max_cell_bytes);
     if (has_nul(cell.text)) return evd_table_fail(table, EVD_ERROR_NUL_BYTE, 0);
-    if (table->header.is_export && table->workbook == NULL) cell.text = evd_csv_unescape(cell.text, &table->storage);
+    if (table->header.has_escapes && table->workbook == NULL) cell.text = evd_csv_unescape(cell.text, &table->storage);
     if (table->count < table->options.max_columns) table->cells[table->count] = cell;
     table->count++;
     if (strip(cell.text).size_bytes == 0) return true;
@@ -213,6 +214,9 @@ static bool read_header(struct evd_table *table, struct candidate chosen) {
     header->is_vertical = table->is_held = chosen.is_vertical;
     header->is_export = equals(cell_text(table, 0), "studyId") && equals(cell_text(table, 1), "title") &&
                         equals(cell_text(table, 2), "abstract");
+    header->has_escapes = header->is_export;
+    for (size_t i = 0; i < header->count; i++)
+        header->has_escapes |= table->options.may_be_export && equals(header->names[i], "studyId");
     return true;
 }
 
@@ -302,6 +306,25 @@ static const char *skip_reason(struct evd_table *table) {
     return NULL;
 }
 
+/* Restore a text that was too long for one cell of our workbook. */
+static void join_continuation(struct evd_table *table, size_t column) {
+    struct evd_text *text = &table->cells[column].text;
+    char prefix[2 * LONGEST_NAME_BYTES];
+    if (!ends(*text, EVD_CELL_CONTINUES)) return;
+    (void)snprintf(prefix, sizeof prefix, EVD_CELL_CONTINUATION, table->header.names[column].bytes);
+    size_t start = table->storage.size_bytes;
+    struct evd_text part = *text;
+    for (size_t i = column + 1; i < stored_cells(table) && ends(part, EVD_CELL_CONTINUES); i++) {
+        struct evd_text next = table->cells[i].text;
+        if (!consume(&next, prefix)) continue;
+        evd_buffer_add_text(&table->storage, head(part, part.size_bytes - strlen(EVD_CELL_CONTINUES)));
+        table->cells[i].text = EVD_TEXT("");
+        part = next;
+    }
+    evd_buffer_add_text(&table->storage, part);
+    *text = tail(evd_buffer_text(&table->storage), start);
+}
+
 enum evd_table_next evd_table_next(struct evd_table *table, struct evd_table_row *ret_row,
                                    struct evd_table_refusal *ret_refusal) {
     bool has_row = table->is_held || read_row(table);
@@ -318,6 +341,8 @@ enum evd_table_next evd_table_next(struct evd_table *table, struct evd_table_row
     bool too_many = table->workbook == NULL && (ignores_empty ? table->width : table->count) > table->header.count;
     while (table->count < table->header.count)
         table->cells[table->count++] = (struct evd_table_cell){.text = EVD_TEXT("")};
+    for (size_t i = 0; i < table->header.count && table->header.has_escapes; i++)
+        join_continuation(table, i);
     *ret_row = (struct evd_table_row){.number = table->row,
                                       .cells = table->cells,
                                       .count = stored_cells(table),

@@ -170,6 +170,42 @@ const struct evd_vocabulary evd_vocabulary_ovid = {{
     [EVD_REFERENCE_PUBMED_NUMBER] = "ui",
 }};
 
+/* Ovid's spelled-out names, and the parts of its Source. */
+const struct evd_vocabulary evd_vocabulary_ovid_labelled = {{
+    [EVD_REFERENCE_TITLE] = "title originaltitle booktitle",
+    [EVD_REFERENCE_ABSTRACT] = "abstract otherabstract",
+    [EVD_REFERENCE_AUTHORS] = "authorsfullname authors|author corporateauthor",
+    [EVD_REFERENCE_YEAR] = "yearofpublication|publicationyear|year ? soyear dateofpublication|publicationdate",
+    [EVD_REFERENCE_JOURNAL] = "sojournal journalname|nlmjournalname source",
+    [EVD_REFERENCE_CUSTOM_ID] = "? accessionnumber",
+    [EVD_REFERENCE_DOI] = "digitalobjectidentifier|doi ? articleidentifier",
+    [EVD_REFERENCE_PMID] = "pmid|pubmedid",
+    [EVD_REFERENCE_URL] = "url",
+    [EVD_REFERENCE_VOLUME] = "volume sovolume",
+    [EVD_REFERENCE_ISSUE] = "issue|issuepart soissue",
+    [EVD_REFERENCE_PAGES] = "pages|pagination|page sopages",
+    [EVD_REFERENCE_KEYWORDS] = "meshsubjectheadings|subjectheadings|keyword|keywords|keywordheading|keyconcepts",
+    [EVD_REFERENCE_DATABASE] = "database|recordowner",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "uniqueidentifier",
+}};
+
+const struct evd_vocabulary evd_vocabulary_csl = {{
+    [EVD_REFERENCE_TITLE] = "title originaltitle titleshort",
+    [EVD_REFERENCE_SUBTITLE] = "subtitle",
+    [EVD_REFERENCE_ABSTRACT] = "abstract",
+    [EVD_REFERENCE_AUTHORS] = "author",
+    [EVD_REFERENCE_YEAR] = "issueddateparts issuedraw|issuedliteral|issued ? year",
+    [EVD_REFERENCE_JOURNAL] = "containertitle containertitleshort|journalabbreviation",
+    [EVD_REFERENCE_DOI] = "doi ? url|note",
+    [EVD_REFERENCE_PMID] = "pmid ? note|url|id",
+    [EVD_REFERENCE_URL] = "url",
+    [EVD_REFERENCE_VOLUME] = "volume",
+    [EVD_REFERENCE_ISSUE] = "issue",
+    [EVD_REFERENCE_PAGES] = "page pagefirst",
+    [EVD_REFERENCE_KEYWORDS] = "keyword|categories",
+    [EVD_REFERENCE_NOTE] = "note",
+}};
+
 const struct evd_vocabulary evd_vocabulary_bibtex = {{
     [EVD_REFERENCE_TITLE] = "title booktitle",
     [EVD_REFERENCE_SUBTITLE] = "subtitle",
@@ -226,6 +262,17 @@ const struct evd_vocabulary evd_vocabulary_pubmed_xml = {{
     [EVD_REFERENCE_KEYWORDS] = "keywordlistkeyword|meshheadingdescriptorname",
     [EVD_REFERENCE_END_PAGE] = "paginationendpage",
     [EVD_REFERENCE_GIVEN_NAME] = "authorforename",
+}};
+
+/* A registry's record has no abstract, so the fields that screening needs stand in for one. */
+const struct evd_vocabulary evd_vocabulary_ictrp_xml = {{
+    [EVD_REFERENCE_TITLE] = "publictitle scientifictitle",
+    [EVD_REFERENCE_ABSTRACT] =
+        "studytype|studydesign|inclusioncriteria|exclusioncriteria|condition|intervention|primaryoutcome",
+    [EVD_REFERENCE_YEAR] = "dateregistration3 ? dateregistration",
+    [EVD_REFERENCE_JOURNAL] = "sourceregister",
+    [EVD_REFERENCE_CUSTOM_ID] = "trialid",
+    [EVD_REFERENCE_URL] = "webaddress",
 }};
 
 enum { KEY_BYTES = 64 };

@@ -2,6 +2,7 @@
  * Rows of an XLSX workbook. Sheets are streamed from the zip; only shared strings and number formats are held in
  * memory.
  */
+#include "evidenced/formats/spreadsheet.h"
 #include "formats/table_private.h"
 #include "formats/xml.h"
 
@@ -148,7 +149,37 @@ static void read_sheet_list(struct evd_workbook *book) {
     }
 }
 
-static void read_relationships(struct evd_workbook *book) {
+/* With its final slash, or empty. */
+static struct evd_text folder_of(struct evd_text path) {
+    while (path.size_bytes > 0 && path.bytes[path.size_bytes - 1] != '/')
+        path.size_bytes--;
+    return path;
+}
+
+/* The path in the archive of a relationship's target. */
+static struct evd_text resolve(const struct evd_workbook *book, struct evd_text folder,
+                               const struct evd_xml_event *relationship) {
+    struct evd_text target = evd_text_cut(evd_xml_attribute(relationship, "Target"), EVD_LIMIT_NAME_BYTES);
+    if (consume(&target, "/")) folder.size_bytes = 0;
+    (void)consume(&target, "./");
+    while (consume(&target, "../"))
+        folder = folder_of(head(folder, folder.size_bytes - 1));
+    return evd_text_print(book->source->arena, EVD_TEXT_FMT EVD_TEXT_FMT, EVD_TEXT_ARG(folder), EVD_TEXT_ARG(target));
+}
+
+static bool has_part(const struct evd_workbook *book, const char *path) {
+    return book->zip != NULL && path != NULL && zip_name_locate(book->zip, path, ZIP_FL_NOCASE) >= 0;
+}
+
+static struct evd_text find_main_part(struct evd_workbook *book) {
+    struct evd_xml_event event;
+    if (has_part(book, "_rels/.rels") && open_part(book, "_rels/.rels"))
+        while (evd_xml_next(book->xml, &event))
+            if (ends(evd_xml_attribute(&event, "Type"), "/officeDocument")) return resolve(book, EVD_TEXT(""), &event);
+    return EVD_TEXT("xl/workbook.xml");
+}
+
+static void read_relationships(struct evd_workbook *book, struct evd_text folder) {
     struct evd_xml_event event;
     while (evd_xml_next(book->xml, &event)) {
         struct evd_text type = evd_xml_attribute(&event, "Type"), *path = NULL;
@@ -157,20 +188,26 @@ static void read_relationships(struct evd_workbook *book) {
         size_t sheets = contains(type, "/worksheet") ? book->sheet_count : 0;
         for (size_t i = 0; i < sheets; i++)
             if (evd_text_equal(book->sheets[i].id, evd_xml_attribute(&event, "Id"))) path = &book->sheets[i].path;
-        if (path == NULL || path->bytes != NULL) continue;
-        struct evd_text target = evd_table_shown(evd_xml_attribute(&event, "Target"));
-        const char *folder = consume(&target, "/") ? "" : "xl/";
-        *path = evd_text_print(book->source->arena, "%s" EVD_TEXT_FMT, folder, EVD_TEXT_ARG(target));
+        if (path != NULL && path->bytes == NULL) *path = resolve(book, folder, &event);
     }
 }
 
 static uint8_t classify_format(struct evd_text code) {
     if (span(code, "0") == code.size_bytes && code.size_bytes < NUMBER_BYTES) return (uint8_t)code.size_bytes;
-    return contains(code, "yy") || contains(code, "mmm") ? DATE_FORMAT : 0;
+    bool has_day = false, has_month = false;
+    for (size_t at = 0; at < code.size_bytes; at++) { /* outside literals such as "md" and [Red] */
+        char c = code.bytes[at];
+        if (is_among(c, "\"[")) at += 1 + find_any(tail(code, at + 1), c == '[' ? "]" : "\"");
+        if (c == '\\') at++;
+        has_day |= is_among(c, "dD");
+        has_month |= is_among(c, "mM");
+    }
+    return contains(code, "yy") || contains(code, "mmm") || (has_day && has_month) ? DATE_FORMAT : 0;
 }
 
 static void read_styles(struct evd_workbook *book) {
-    static const uint8_t builtin_dates[] = {14, 15, 16, 17, 22};
+    static const uint8_t builtin_dates[] = {14, 15, 16, 17, 22, /* East Asian: */ 27, 28, 29, 30, 31, 36, 50,
+                                            51, 54, 56, 57, 58};
     struct evd_xml_event event;
     size_t count = 0;
     for (size_t i = 0; i < sizeof builtin_dates; i++)
@@ -249,13 +286,16 @@ struct evd_workbook *evd_workbook_open(struct evd_source *source) {
     book->source = source;
     book->xml = evd_xml_new(source, inflate_part, book);
     evd_buffer_init(&book->value, source->arena, 0);
-    if (open_zip(book) && open_part(book, "xl/workbook.xml")) read_sheet_list(book);
-    if (open_part(book, "xl/_rels/workbook.xml.rels")) read_relationships(book);
+    if (!open_zip(book)) return book;
+    struct evd_text path = find_main_part(book), folder = folder_of(path);
+    if (!ends(path, ".bin") && open_part(book, path.bytes)) read_sheet_list(book);
+    if (book->sheet_count == 0) fail(book, "it has no sheets in that format. Save the table as XLSX or CSV");
+    path = evd_text_print(source->arena, EVD_TEXT_FMT "_rels/%s.rels", EVD_TEXT_ARG(folder),
+                          path.bytes + folder.size_bytes);
+    if (open_part(book, path.bytes)) read_relationships(book, folder);
     if (book->styles_path.bytes != NULL && open_part(book, book->styles_path.bytes)) read_styles(book);
     /* Some writers declare shared strings and leave the part out when it is empty. */
-    if (book->strings_path.bytes != NULL && zip_name_locate(book->zip, book->strings_path.bytes, ZIP_FL_NOCASE) >= 0 &&
-        open_part(book, book->strings_path.bytes))
-        (void)read_strings(book);
+    if (has_part(book, book->strings_path.bytes) && open_part(book, book->strings_path.bytes)) (void)read_strings(book);
     return book;
 }
 
@@ -296,6 +336,7 @@ static bool print_number(const struct evd_workbook *book, struct evd_text value,
         struct tm day;
         (void)gmtime_r(&seconds, &day);
         evd_buffer_print(out, "%04d-%02d-%02d", day.tm_year + 1900, day.tm_mon + 1, day.tm_mday);
+        return true;
     } else {
         size_t start = out->size_bytes;
         evd_buffer_print(out, "%0*.15g", format == DATE_FORMAT ? 0 : format, number);
@@ -312,7 +353,9 @@ static void read_cell(struct evd_table *table, const struct evd_xml_event *event
     size_t column = 0, start = table->storage.size_bytes;
     for (size_t i = 0; i < 3 && is_upper(char_at(reference, i)); i++)
         column = column * 26 + (size_t)(reference.bytes[i] - 'A' + 1);
+    bool is_error = equals(type, "e");
     struct evd_text value = read_value(book, event->depth);
+    if (is_error && !evd_spreadsheet_is_error(value)) value = EVD_TEXT("#VALUE!");
     struct evd_table_cell cell = {.text = EVD_TEXT("")};
     if (value.size_bytes == 0 && column > 0) return; /* formatting only */
     while (table->count + 1 < column && table->count < table->options.max_columns)

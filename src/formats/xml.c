@@ -1,6 +1,9 @@
 #include "formats/xml.h"
 
+#include "formats/entities.h"
+
 #include <expat.h>
+#include <utf8proc.h>
 
 /* Recent expat deprecates XML_GetCurrentLineNumber; older versions lack its replacement. */
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"
@@ -17,6 +20,7 @@ struct evd_xml {
     size_t taken_bytes;
     bool at_end;
     char chunk[CHUNK_BYTES];
+    size_t held_bytes; /* at its start: the end of the previous chunk, which may be part of a reference */
 };
 
 /* expat's allocator has no context argument. It recycles its own blocks, so an arena with a budget serves it. */
@@ -111,7 +115,7 @@ struct evd_xml *evd_xml_new(struct evd_source *source, evd_xml_input *input, voi
 
 void evd_xml_reset(struct evd_xml *xml) {
     current = xml;
-    xml->depth = xml->taken_bytes = xml->queue.size_bytes = 0;
+    xml->depth = xml->held_bytes = xml->taken_bytes = xml->queue.size_bytes = 0;
     xml->at_end = false;
     (void)XML_ParserReset(xml->parser, "UTF-8");
     XML_SetUserData(xml->parser, xml);
@@ -121,12 +125,38 @@ void evd_xml_reset(struct evd_xml *xml) {
     XML_SetStartDoctypeDeclHandler(xml->parser, on_doctype);
 }
 
+/*
+ * Exporters write references that XML forbids: control characters such as `&#xB;` become spaces, and surrogate pairs
+ * their character. Returns the new size. What may continue in the next chunk is left at `held_bytes` from the old end.
+ */
+static size_t replace_forbidden(struct evd_xml *xml, size_t size_bytes) {
+    struct evd_text text = {xml->chunk, size_bytes};
+    size_t size = find_any(text, "&"), at = size;
+    while (at < size_bytes) {
+        int32_t point = 0;
+        if (text.bytes[at] == '&' && size_bytes - at < EVD_ENTITY_BYTES && !xml->at_end) break;
+        size_t used = text.bytes[at] == '&' ? evd_entity_read_number(tail(text, at), &point) : 0;
+        bool is_forbidden = point < ' ' ? !is_among((char)point, "\t\r\n") : point >= 0xD800 && point < 0xE000;
+        if (used == 0 || !(is_forbidden || point >= 0xFFFE)) {
+            xml->chunk[size++] = text.bytes[at++];
+        } else {
+            size += (size_t)utf8proc_encode_char(point > 0xFFFF ? point : ' ', (uint8_t *)xml->chunk + size);
+            at += used;
+        }
+    }
+    xml->held_bytes = size_bytes - at;
+    return size;
+}
+
 static void parse_chunk(struct evd_xml *xml) {
-    size_t size = xml->input(xml->context, xml->chunk, sizeof xml->chunk);
+    size_t added = xml->input(xml->context, xml->chunk + xml->held_bytes, sizeof xml->chunk - xml->held_bytes);
+    size_t size = xml->held_bytes + added;
     current = xml;
     xml->taken_bytes = xml->queue.size_bytes = 0;
-    xml->at_end = size == 0;
-    if (XML_Parse(xml->parser, xml->chunk, (int)size, xml->at_end) == XML_STATUS_OK) return;
+    xml->at_end = added == 0;
+    enum XML_Status status = XML_Parse(xml->parser, xml->chunk, (int)replace_forbidden(xml, size), xml->at_end);
+    memmove(xml->chunk, xml->chunk + size - xml->held_bytes, xml->held_bytes);
+    if (status == XML_STATUS_OK) return;
     enum XML_Error error = XML_GetErrorCode(xml->parser);
     if (error == XML_ERROR_NO_MEMORY)
         fail(xml, "its markup needs more than 8 MiB of memory");

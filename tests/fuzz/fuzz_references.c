@@ -85,6 +85,7 @@ static void take_row(struct reading *reading, const struct evd_reference_options
     if (row->result == EVD_REFERENCE_EMPTY) return;
     struct evd_screening_notes notes;
     if (evd_screening_notes_parse(row->notes, &notes)) EXPECT(evd_text_is_utf8(notes.reason));
+    EXPECT(evd_text_is_utf8(evd_screening_notes_covidence_reason(row->notes)));
     texts_of(&row->study, texts);
     for (size_t i = 0; i < TEXTS; i++)
         expect_text(texts[i]);

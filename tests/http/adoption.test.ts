@@ -113,9 +113,9 @@ test("ASReview's notes and mapped tags become votes", async () => {
 
 test('a notes column is reported as ignored unless a row has a decision in it', async () => {
   const { external, ada } = await setUp();
-  const ignored = async (note: string) =>
-    (await external.load(['Title,External ID,Notes', `Study 0,a,${note}`, 'Study 1,b,Cited by 3'], `reviewer=${ada.id}`)).ignoredColumns ?? [];
-  assert.deepEqual(await ignored('Ask Ben'), ['Notes']);
+  const ignored = async (note: string, ...parameters: string[]) =>
+    (await external.load(['Title,External ID,Notes', `Study 0,a,${note}`, 'Study 1,b,Cited by 3'], `reviewer=${ada.id}`, ...parameters)).ignoredColumns ?? [];
+  assert.deepEqual(await ignored('Ask Ben', 'decision=include'), ['Notes']);
   assert.deepEqual(await ignored('ASReview_relevant'), []);
 });
 
@@ -125,8 +125,46 @@ test('a reference file with missing or damaged decisions is refused', async () =
     JSON.stringify(await review.admin.refused('ValidationFailed', 'POST', external.loadPath(...parameters), fileOf(ris('N1  - Cited by 1').join())));
   assert.match(await problem(), /The notes hold no decisions/);
   assert.match(await problem('column=C2=decision'), /No record has this mapped tag/);
-  const file = [...ris('N1  - RAYYAN-INCLUSION: {"Ada"=>"Included", "Be', `N1  - ${'x'.repeat(60000)} ASReview_relevant`), 'TY  - JOUR\nTI  - Study 2'];
+  const file = [...ris('N1  - RAYYAN-INCLUSION: {"Ada"=>"Included", "Be', `N1  - ${'x'.repeat(3e6)}\nN1  - ${'x'.repeat(3e6)} ASReview_relevant`), 'TY  - JOUR\nTI  - Study 2'];
   assert.deepEqual((await external.load(file, ...members)).refusals?.map(refusal => refusal.code), ['notADecision', 'fieldTooLong', 'unterminatedRecord']);
+});
+
+test('a note of any usual length leaves the decision behind it readable', async () => {
+  const { external, ada, members } = await setUp();
+  const load = await external.load(ris(`N1  - References: ${'x'.repeat(500_000)} | RAYYAN-INCLUSION: {"Ada"=>"Excluded"}`), ...members);
+  assert.deepEqual(load.reviewers, [{ reviewerId: ada.id, includes: 0, excludes: 1 }]);
+});
+
+test("ASReview's label replaces the decisions that it copied from its input", async () => {
+  const { external, ada } = await setUp(), file = ['record_id,title,included,asreview_label', '0,Study 0,0,1', '1,Study 1,0,1.0', '2,Study 2,0,'];
+  const load = (...parameters: string[]) => external.load(file, `reviewer=${ada.id}`, 'dryRun=true', ...parameters);
+  const { reviewers, ignoredColumns } = await load();
+  assert.deepEqual([reviewers, ignoredColumns], [[{ reviewerId: ada.id, includes: 2, excludes: 0 }], ['included']]);
+  assert.deepEqual((await load('column=included=decision')).reviewers, [{ reviewerId: ada.id, includes: 0, excludes: 3 }]);
+});
+
+test("Covidence's lists become votes, and a file without decisions is refused", async () => {
+  const { review, screening, external, ada, ben } = await setUp(), header = 'Title,Covidence #,Study,Notes,Tags', reviewer = `reviewer=${ada.id}`;
+  const excluded = 'Study 0,#1,Lund 2020,Exclusion reason: Animal study; Ada (2026-01-05 10:00:00)(Select): rats; ,', included = 'Study 1,#2,Moe 2018,,';
+  const problem = async (file: string[], ...parameters: string[]) =>
+    (await review.admin.refused('ValidationFailed', 'POST', external.loadPath(reviewer, ...parameters), fileOf(file.join('\n')))).errors![0]!.message;
+  assert.match(await problem([header, included]), /no decisions .* columns: Title, Covidence #, Study, Notes, Tags\.$/);
+  assert.match(await problem(['Title,record_id,Verdict', 'Study 0,1,yes']), /columns: Title, record_id, Verdict/);
+  assert.match(await problem(['Title,External ID,Decision', 'Study 0,1,']), /No column holds a decision/);
+  assert.match(await problem([header, excluded, included]), /row or line 3 has none/);
+  assert.match(await problem(['Title,Decision', 'Study 0,yes'], 'decision=exclude'), /holds decisions/);
+  assert.equal((await external.load([header, excluded], reviewer, 'decision=include')).refusals![0]!.code, 'notADecision');
+  assert.equal((await external.load(['Title,Decision,Reason', 'Study 0,no,#REF!'], reviewer)).refusals![0]!.code, 'spreadsheetError');
+  await external.load([header, excluded], reviewer);
+  await external.load([header, included], reviewer, 'decision=include');
+  await external.load(['Title', 'Study 2'], reviewer, 'decision=exclude');
+  const load = await external.load(ris('N1  - Exclusion reason: Animal study; ', 'N1  - x'), `reviewer=${ben.id}`, 'decision=exclude');
+  assert.equal(load.changed, 2);
+  assert.deepEqual((await external.adopt()).reviewers!.sort((a, b) => b.includes - a.includes),
+    [{ reviewerId: ada.id, includes: 1, excludes: 2 }, { reviewerId: ben.id, includes: 0, excludes: 2 }]);
+  const votes = await Promise.all([ada, ben].flatMap(person => review.studies.map(study => screening.read(person, study))));
+  assert.deepEqual(votes.map(({ own }) => [own?.decision, own?.reason].join()), ['exclude,animal', 'include,', 'exclude,', 'exclude,animal', 'exclude,', ',']);
+  await verified(review);
 });
 
 test('answers become sessions, and a conflict blocks Complete until the reviewer chooses', async () => {
@@ -270,7 +308,9 @@ test('evidencectl imports, loads and adopts', async () => {
     return stdout;
   }
   ctl(`load ${file} --import --to-stage ${stage} --column Vote=decision --column Key=externalId --coding -1=exclude --member Ada=${ada.id}`);
-  assert.match(ctl(`cutover ${stage} --dry-run`), /decisions:? +2\n/);
+  writeFileSync(file, 'Title\nNew\n');
+  assert.match(ctl(`load ${file} --to-stage ${stage} --decision exclude --reviewer ${ada.id}`), new RegExp(`EXCLUDES\\n${ada.id} +0 +1\\n`));
+  assert.match(ctl(`cutover ${stage} --dry-run`), new RegExp(`decisions:? +2\\n[^]*${ada.id} +0 +2\\n`));
   assert.ok(!ctl('list').includes(stage));
   await body(ada.post(`${review.path}/stages/${review.stage}/studies/${review.studies[0]}/claim`, {}));
   ctl(`cutover ${stage} --force`);

@@ -33,7 +33,7 @@ function ctl(review: Review, ...words: string[]): string {
 
 /** Studies made of everything that means something to one of the formats. */
 function randomStudies(seed: number, count: number): Record<string, string | number>[] {
-  const parts = ['a', 'NA', '007', '1.0', '12-', '=', '-', '@', "'", '"', '="1"', ',', ';', '; ', '\t', '\n', '\r\n', '\nER  - \n', '%0A', 'β', '🔬', '<r>', '</r>', '&', '_x0041_', 'http://a  b'];
+  const parts = ['a', 'NA', '007', '1.0', '12-', '=', '-', '@', "'", '"', '="1"', ',', ';', '; ', '\t', '\n', '\r\n', '\nER  - \n', '%0A', 'β', '🔬', '<r>', '</r>', '&', '_x0041_', 'http://a  b', '&amp;', ' and ', '|', 'TY  - JOUR'];
   const below = (bound: number) => (seed = seed * 48271 % 2147483647) % bound;
   const text = () => Array.from({ length: 1 + below(5) }, () => parts[below(parts.length)]).join('').trim() || '<r>&</r>';
   const fields = ['title', 'abstract', 'authors', 'journal', 'url', 'pdfRelativePath', 'volume', 'issue', 'pages', 'keywords'];
@@ -63,7 +63,7 @@ test('exported references import again field for field', async () => {
   }
 });
 
-test('a workbook holds text as text and numbers as numbers, and refuses a cell that Excel would cut', async () => {
+test('a workbook holds text as text and numbers as numbers', async () => {
   const review = await Review.ready(daemon, 1), reviewer = await review.member('reviewer'), file = join(folder, 'answers.xlsx');
   await reviewer.post(`${review.session(review.studies[0]!)}/complete`, review.body({ randomised: false, dose: '1.50', remarks: '=1+1' }));
   ctl(review, 'export', 'answers', '--form', review.form, '-o', file);
@@ -75,9 +75,32 @@ test('a workbook holds text as text and numbers as numbers, and refuses a cell t
   assert.ok(csv.startsWith('\ufeffstudy/id'));
   assert.ok(ctl(review, 'export', 'manifest', '--form', review.form, '--bom', '--spreadsheet-raw').includes(createHash('sha256').update(csv).digest('hex')));
 
-  await review.admin.post(`${review.path}/studies/batch`, { studies: [{ title: 'Long', abstract: 'x'.repeat(32768) }] });
-  assert.match((await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/exports/references.xlsx`)).detail, /column 3 .* 32,767/);
   await reviewer.refused('Refused', 'GET', `${review.path}/exports/references.ris`);
+});
+
+test('the references workbook keeps typed text, and continues a long abstract in another cell', async () => {
+  const source = await Review.create(daemon), copy = await Review.create(daemon), file = join(folder, 'long.xlsx');
+  const abstract = `${'🔬 _x0041_ '.repeat(1000)}${'x'.repeat(40000)}`;
+  await source.admin.post(`${source.path}/studies/batch`, { studies: [{ title: 'Long', abstract }] });
+  ctl(source, 'export', 'references', '-o', file);
+  const xml = execFileSync('unzip', ['-p', file, 'xl/worksheets/sheet1.xml'], { encoding: 'utf8' }), text = /<c r="B2" s="(\d+)"/.exec(xml)![1]!;
+  assert.match(xml, new RegExp(`<col min="7" max="7"[^>]* style="${text}"[^]*<c r="G2" s="${text}"/>`));
+  assert.match(ctl(source, 'bulk-update', file), /unchanged:? +1\n/);
+  ctl(copy, 'import', file);
+  assert.equal(parseRecords(ctl(copy, 'export', 'references'))[0]!['abstract'], abstract);
+});
+
+test('a bulk update undoes formula escapes, and refuses what a spreadsheet damaged', async () => {
+  const review = await Review.create(daemon), exported = () => parseRecords(ctl(review, 'export', 'references', '--spreadsheet-raw'))[0]!;
+  await review.admin.post(`${review.path}/studies/batch`, { studies: [{ title: '-Omics in asthma', journal: '#N/A' }] });
+  const { studyId } = exported(), update = (column: string, cell: string) => ctl(review, 'bulk-update', write('update.csv', `${column},studyId\n${cell},${studyId!}\n`));
+  assert.match(update('title,journal', "'-Omics in asthma,#N/A"), /unchanged:? +1\n/);
+  update('title,year,pmid', "'-Omics in gout,2020.0,12.0");
+  const refused = [['title', '#NAME?', /error value/], ['customId', '#N/A', /error value/], ['doi', '#REF!', /error value/], ['issue', '4-Mar', /into a date/],
+    ['abstract', 'Start [continued after the last column]', /is missing/]] as const;
+  for (const [column, cell, message] of refused) assert.throws(() => update(column, cell), { stdout: message });
+  const { title, year, pmid, issue } = exported();
+  assert.deepEqual([title, year, pmid, issue], ['-Omics in gout', '2020', '12', '']);
 });
 
 test('a form file may have a byte order mark and numeric bounds, or come from form show', async () => {

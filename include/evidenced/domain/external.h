@@ -40,6 +40,10 @@ size_t evd_external_batch_limit(const struct evd_operation *operation, size_t li
 /** The number of decisions and values that the study has in this stage. */
 size_t evd_external_count(const struct evd_study *study, evd_uuid stage);
 
+/** Count an include or exclude for its reviewer, in a mutable list. Reviewers past EVD_LIMIT_PAGE are not listed. */
+void evd_decision_counts_add(struct evd_decision_count **items, size_t *count,
+                             const struct evd_external_decision *decision, struct evd_arena *arena);
+
 /** The entry of `canonicalScopes` for an adopted stage. */
 struct evd_text evd_marker_of(evd_uuid stage, struct evd_arena *arena);
 

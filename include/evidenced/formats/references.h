@@ -53,7 +53,7 @@ struct evd_reference_options {
     struct evd_reference_limits limits;
 };
 
-enum { EVD_REFERENCE_WARNINGS = 8, EVD_REFERENCE_NOTES_BYTES = 60000 }; /* per row */
+enum { EVD_REFERENCE_WARNINGS = 8, EVD_REFERENCE_NOTES_BYTES = EVD_TABLE_RECORD_BYTES }; /* per row */
 
 /* What came of a row. */
 enum evd_reference_result {
@@ -66,7 +66,7 @@ struct evd_reference_row {
     enum evd_reference_result result;
     /*
      * CSV, TSV: the row as a spreadsheet numbers it, the header's included; a cell of several lines is in one row.
-     * Tagged formats and BibTeX: the line the record begins on. XML: the number of the record.
+     * Tagged formats and BibTeX: the line the record begins on. XML and JSON: the number of the record.
      */
     int64_t number, last_number; /* the same but for EVD_REFERENCE_EMPTY and RIS: its last line */
     /* A text without bytes and a year of 0 were not given. Of a refused row: what could be read of it. */

@@ -1,4 +1,4 @@
-/* The decisions that Rayyan and ASReview write into the notes of an exported reference. */
+/* The decisions that Rayyan, ASReview and Covidence write into the notes of an exported reference. */
 #ifndef EVIDENCED_FORMATS_SCREENING_NOTES_H
 #define EVIDENCED_FORMATS_SCREENING_NOTES_H
 
@@ -17,5 +17,8 @@ struct evd_screening_notes {
 
 /** The result borrows `text`. False if a list of votes is malformed or too long. */
 bool evd_screening_notes_parse(struct evd_text text, struct evd_screening_notes *notes);
+
+/** The reason in Covidence's `Exclusion reason: Wrong population;`. Borrows. No bytes if there is no such note. */
+struct evd_text evd_screening_notes_covidence_reason(struct evd_text text);
 
 #endif

@@ -41,13 +41,14 @@ struct evd_table_options {
     const void *context;
     char delimiter;                     /* 0: detect */
     bool prefers_tabs;                  /* decides when the header allows several delimiters */
+    bool may_be_export;                 /* a studyId column shows that the file came from our references export */
     struct evd_text encoding, sheet;    /* an iconv name, a sheet name; empty: detect */
     size_t max_columns, max_cell_bytes; /* 0: EVD_LIMIT_IMPORT_COLUMNS, EVD_LIMIT_IMPORT_CELL_BYTES */
 };
 
 struct evd_table_cell {
     struct evd_text text; /* UTF-8, not trimmed; an XLSX date is YYYY-MM-DD */
-    bool lost_digits;     /* an XLSX number with a fraction or more than 15 digits: unusable as an identifier */
+    bool lost_digits; /* an XLSX date, or number with a fraction or more than 15 digits: unusable as an identifier */
 };
 
 struct evd_table_header {
@@ -59,7 +60,8 @@ struct evd_table_header {
     size_t count;
     bool has_preamble; /* there is text above the header */
     bool is_vertical;  /* the names run down the first column, so the header row is also returned as data */
-    bool is_export;    /* our own references export: formula escapes are removed from its cells */
+    bool is_export;    /* our own references export, with its first columns in place */
+    bool has_escapes;  /* any part of that export: formula escapes are removed, and continued cells are joined */
 };
 
 /* Empty rows are not returned. */

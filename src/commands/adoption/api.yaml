@@ -8,7 +8,8 @@ operations:
     description: |
       Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
       file of at most 50 MiB. A row finds its study by `studyId`, or else as an import would match it. A stage that is not
-      external is `Refused` with the reason `ownership`.
+      external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
+      is `ValidationFailed`, unless it holds nothing but studies and their `externalId`.
     request: "doi,reviewer,decision\n10.1000/182,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,include\n"
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: bulkUpdate, status: running, phase: planning, progress: {done: 0, total: 1}, requestedBy: &admin 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: &at "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: &counts {rows: 1, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   AdoptStage:
@@ -39,6 +40,7 @@ queries:
   column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason` and `question:ID`. The last three may end in `@` and a member's id."
   member: "`NAME=ID`: the member whom the file calls by this name."
   coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
+  decision: The decision of every record in a file that has no decision column, such as one of Covidence's lists.
   reviewer: The member whose work a row holds when it names no reviewer.
   externalId: Only this id, exactly as it was loaded.
 
@@ -68,6 +70,7 @@ types:
     members:
       studies: Studies with external data.
       decisions: Screening decisions.
+      reviewers: Those decisions by reviewer, for the first 500 reviewers.
       unmatchedReasons: Exclusions whose reason the profile does not offer, or that lack a required one. The text becomes the vote's notes.
       completedSessions: Sessions that pass the checks of Complete.
       incompleteSessions: The other sessions.

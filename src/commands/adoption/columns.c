@@ -9,6 +9,8 @@ const struct evd_parameter evd_parameter_load_column = {.name = "column", .max =
 const struct evd_parameter evd_parameter_load_member = {.name = "member", .max = 600, .max_count = MAPPINGS};
 const struct evd_parameter evd_parameter_load_coding = {.name = "coding", .max = 600, .max_count = MAPPINGS};
 const struct evd_parameter evd_parameter_load_reviewer = {.name = "reviewer", .kind = EVD_PARAMETER_UUID};
+const struct evd_parameter evd_parameter_load_decision = {
+    .name = "decision", .kind = EVD_PARAMETER_CHOICE, .values = (const char *const[]){"include", "exclude", NULL}};
 
 static const struct {
     const char *word, *headings;
@@ -16,7 +18,7 @@ static const struct {
     [EVD_LOAD_IGNORE] = {"ignore", ""},
     [EVD_LOAD_STUDY_ID] = {"studyId", "studyId"}, /* "Study ID" is another tool's label, such as Smith 2020 */
     [EVD_LOAD_REVIEWER] = {"reviewer", "reviewer;reviewerId;reviewer id;reviewer_id;reviewer name;screener"},
-    [EVD_LOAD_DECISION] = {"decision", "decision;screening decision;included;label_included"},
+    [EVD_LOAD_DECISION] = {"decision", "decision;screening decision;included;label_included;asreview_label"},
     [EVD_LOAD_REASON] = {"reason", "reason;exclusion reason;exclusion_reason;reason for exclusion"},
     [EVD_LOAD_NOTES] = {"notes", ""},
     [EVD_LOAD_EXTERNAL_ID] = {"externalId", "externalId;external id;external_id;Covidence #;record_id"},
@@ -132,6 +134,25 @@ struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call) {
     return (struct evd_load_columns){items, mappings.count + 1};
 }
 
+void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_load_columns columns) {
+    struct evd_argument mappings = evd_call_argument(call, &evd_parameter_load_column);
+    struct evd_load_column *label = NULL, *end = columns.items + columns.count;
+    for (struct evd_load_column *column = columns.items; column < end; column++)
+        if (column->target == EVD_LOAD_DECISION && evd_cell_is(column->name, "asreview_label")) label = column;
+    for (struct evd_load_column *column = columns.items; column < end && label != NULL; column++) {
+        bool is_mapped = look_up(mappings, column->name).bytes != NULL;
+        if (column == label || column->target != EVD_LOAD_DECISION) continue;
+        if (!is_mapped) column->target = EVD_LOAD_IGNORE;
+        if (is_mapped && evd_uuid_is_nil(column->reviewer) && look_up(mappings, label->name).bytes == NULL)
+            label->target = EVD_LOAD_IGNORE;
+    }
+}
+
+struct evd_text evd_load_whole_decision(const struct evd_call *call) {
+    struct evd_argument decision = evd_call_argument(call, &evd_parameter_load_decision);
+    return decision.count == 0 ? EVD_TEXT("") : evd_text_from(evd_parameter_load_decision.values[decision.number]);
+}
+
 void evd_load_columns_use_notes(const struct evd_call *call, struct evd_load_columns columns) {
     struct evd_argument mappings = evd_call_argument(call, &evd_parameter_load_column);
     struct evd_load_column *notes = NULL;
@@ -164,7 +185,6 @@ static struct evd_outcome refuse(struct evd_call *call, struct evd_text name, co
 struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct evd_definition *form,
                                           struct evd_load_columns columns) {
     struct evd_argument mappings = evd_call_argument(call, &evd_parameter_load_column);
-    bool has_data = false;
     for (size_t i = 0; i < mappings.count; i++) {
         struct evd_text name = parse_mapping(mappings.texts[i]).name;
         size_t at = 0;
@@ -180,13 +200,19 @@ struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct ev
         if (column->target == EVD_LOAD_QUESTION &&
             (form == NULL || evd_definition_question(form, column->question) == NULL))
             return refuse(call, column->name, "is mapped to a question that the stage's published form does not have.");
-        has_data |= column->target == EVD_LOAD_DECISION || column->target >= EVD_LOAD_NOTES;
+        if (column->target == EVD_LOAD_DECISION && evd_load_whole_decision(call).size_bytes > 0)
+            return refuse(
+                call, column->name,
+                "holds decisions, but one is given for the whole file. Leave that out, or map the column to ignore.");
     }
-    if (has_data) return evd_ok();
-    struct evd_table_refusal refusal = {
-        .code = EVD_ERROR_NO_KNOWN_COLUMN,
-        .message = EVD_TEXT("No column holds decisions, answers or ids. Map one, as in column=Verdict=decision.")};
-    return evd_file_refusal(call, &refusal);
+    return evd_ok();
+}
+
+bool evd_load_columns_have_data(const struct evd_call *call, struct evd_load_columns columns) {
+    bool has_data = evd_load_whole_decision(call).size_bytes > 0;
+    for (size_t i = 0; i < columns.count; i++)
+        has_data |= columns.items[i].target == EVD_LOAD_DECISION || columns.items[i].target >= EVD_LOAD_NOTES;
+    return has_data;
 }
 
 evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell) {
@@ -205,5 +231,7 @@ struct evd_text evd_load_decision(const struct evd_call *call, const struct evd_
     if (evd_cell_is(cell, "1;1.0")) return EVD_TEXT("include");
     if (evd_cell_is(cell, "0;0.0")) return EVD_TEXT("exclude");
     /* In a label column -1 marks an unlabelled record. Under another heading it may mean exclude. */
-    return evd_cell_is(cell, "-1;-1.0") && evd_cell_is(column->name, "label_included") ? EVD_TEXT("undecided") : cell;
+    return evd_cell_is(cell, "-1;-1.0") && evd_cell_is(column->name, "label_included;asreview_label")
+               ? EVD_TEXT("undecided")
+               : cell;
 }

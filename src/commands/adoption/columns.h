@@ -6,7 +6,7 @@
 #include "evidenced/formats/table.h"
 
 extern const struct evd_parameter evd_parameter_load_column, evd_parameter_load_member, evd_parameter_load_reviewer,
-    evd_parameter_load_coding;
+    evd_parameter_load_coding, evd_parameter_load_decision;
 
 enum evd_load_target {
     EVD_LOAD_IGNORE,
@@ -40,15 +40,24 @@ struct evd_load_column evd_load_column_of(const struct evd_call *call, const str
 /** The columns of a file that is not a table: the mapped tags, then the notes. */
 struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call);
 
+/** ASReview exports its input's columns too. Its own label replaces their decisions, unless the request maps those. */
+void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_load_columns columns);
+
+/** The decision that the request gives to every row; empty if none. */
+struct evd_text evd_load_whole_decision(const struct evd_call *call);
+
 /** If no column holds decisions or answers, look for decisions in the one named Notes. */
 void evd_load_columns_use_notes(const struct evd_call *call, struct evd_load_columns columns);
 
 /** The position of the first column with this target and reviewer, or `count`. */
 size_t evd_load_column_find(struct evd_load_columns columns, enum evd_load_target target, evd_uuid reviewer);
 
-/** ValidationFailed when the columns are ambiguous, hold nothing to load, or lack one that the request maps. */
+/** ValidationFailed when the columns are ambiguous, or lack one that the request maps. */
 struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct evd_definition *form,
                                           struct evd_load_columns columns);
+
+/** Can a row hold a decision, an answer or an id? */
+bool evd_load_columns_have_data(const struct evd_call *call, struct evd_load_columns columns);
 
 /** The member that a reviewer cell names; for an empty cell, the request's default. Nil when unknown. */
 evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell);

@@ -42,6 +42,8 @@ struct evd_adoption_problem *evd_adopted_decisions_check(const struct evd_adopti
         bool needs_reason = decision->verdict.value == EVD_VERDICT_EXCLUDE &&
                             (decision->reason.size_bytes > 0 || adoption->criteria->definition->reason_required);
         report->decisions++;
+        evd_decision_counts_add(&report->reviewers.items, &report->reviewers.count, decision,
+                                evd_call_arena(adoption->call));
         report->unmatched_reasons += needs_reason && reason_id(adoption, decision).size_bytes == 0;
     }
     return NULL;

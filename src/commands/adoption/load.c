@@ -7,6 +7,7 @@
 #include "commands/adoption/source.h"
 #include "evidenced/domain/cell.h"
 #include "evidenced/formats/screening_notes.h"
+#include "evidenced/formats/spreadsheet.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/operation_view.h"
@@ -48,7 +49,8 @@ static evd_uuid reviewer_named(const struct parser *parser, size_t at, struct ev
 }
 
 static evd_uuid reviewer_of(const struct parser *parser, size_t column) {
-    evd_uuid reviewer = parser->load->columns.items[column].reviewer;
+    evd_uuid reviewer =
+        column < parser->load->columns.count ? parser->load->columns.items[column].reviewer : evd_uuid_nil();
     if (!evd_uuid_is_nil(reviewer)) return reviewer;
     size_t at = evd_load_column_find(parser->load->columns, EVD_LOAD_REVIEWER, reviewer);
     return reviewer_named(parser, at, cell_at(parser, at));
@@ -59,7 +61,9 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
                            struct evd_text noted_reason) {
     struct evd_load_columns columns = parser->load->columns;
     struct evd_study_patch *patch = parser->row->patch;
-    struct evd_text word = evd_load_decision(parser->call, &columns.items[at], vote.decision);
+    struct evd_load_column column = at < columns.count ? columns.items[at] : (struct evd_load_column){.name = {0}};
+    bool is_given = evd_load_whole_decision(parser->call).size_bytes > 0;
+    struct evd_text word = is_given ? vote.decision : evd_load_decision(parser->call, &column, vote.decision);
     if (evd_cell_is(word, "maybe;unsure;undecided;NA;N/A;NaN;NULL")) return;
     struct evd_external_decision decision = {.stage = parser->call->ids.stage};
     decision.reviewer =
@@ -71,7 +75,7 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     else if (!evd_cell_is(word, "<clear>"))
         reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
             EVD_TEXT("This decision is unknown or ambiguous. Map each value, as in coding=-1=exclude.");
-    size_t reason = evd_load_column_find(columns, EVD_LOAD_REASON, columns.items[at].reviewer);
+    size_t reason = evd_load_column_find(columns, EVD_LOAD_REASON, column.reviewer);
     if (reason == columns.count && decision.verdict.value == EVD_VERDICT_EXCLUDE)
         reason = evd_load_column_find(columns, EVD_LOAD_REASON, evd_uuid_nil());
     if (noted_reason.size_bytes > 0 && decision.verdict.value == EVD_VERDICT_EXCLUDE)
@@ -84,8 +88,32 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     EVD_LIST_PUT(parser->arena, patch->decisions, NULL, &decision);
 }
 
+/* Covidence exports each list as a file, and marks only the studies excluded at full text, by their reason. */
+static void parse_list_entry(const struct parser *parser) {
+    struct evd_load *load = parser->load;
+    size_t at = evd_load_column_find(load->columns, EVD_LOAD_NOTES, evd_uuid_nil());
+    struct evd_text reason = evd_screening_notes_covidence_reason(cell_at(parser, at));
+    struct evd_noted_vote vote = {.decision = evd_load_whole_decision(parser->call)};
+    if (vote.decision.size_bytes == 0) {
+        if (load->has_other_notes || parser->row->patch->decisions.count > 0) return;
+        if (reason.bytes == NULL) {
+            if (load->first_row_without == 0) load->first_row_without = parser->source->number;
+            return;
+        }
+        load->covidence_rows++;
+        vote.decision = EVD_TEXT("exclude");
+    }
+    if (reason.bytes != NULL && evd_cell_is(vote.decision, "include"))
+        reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
+            EVD_TEXT("The whole file is to be included, but this record has an exclusion reason. If that is right, map "
+                     "the notes to ignore.");
+    load->has_noted_votes |= reason.bytes != NULL;
+    parse_decision(parser, at, vote, reason);
+}
+
 static void parse_notes(const struct parser *parser, size_t at) {
     struct evd_screening_notes notes;
+    if (evd_load_whole_decision(parser->call).size_bytes > 0) return; /* they are from an earlier review */
     if (!evd_screening_notes_parse(cell_at(parser, at), &notes))
         reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
             evd_text_print(parser->arena, "The list after RAYYAN-INCLUSION is damaged, or has more than %d votes.",
@@ -97,6 +125,7 @@ static void parse_notes(const struct parser *parser, size_t at) {
 
 static void add_value(const struct parser *parser, size_t at, evd_uuid reviewer, const struct evd_answer *answer) {
     size_t *count = &parser->row->patch->external.count;
+    parser->load->has_work |= !evd_uuid_is_nil(reviewer);
     if (*count == EVD_EXTERNAL_VALUES) (void)reject(parser, at, EVD_ERROR_TOO_MANY_VALUES);
     if (parser->row->problem == NULL)
         parser->load->values[(*count)++] =
@@ -176,6 +205,8 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
         (void)reject(&parser, SIZE_MAX, record->refusal.code);
     for (size_t at = 0; at < load->columns.count; at++) {
         const struct evd_load_column *column = &load->columns.items[at];
+        if (column->target != EVD_LOAD_IGNORE && evd_spreadsheet_is_error(cell_at(&parser, at)))
+            (void)reject(&parser, at, EVD_ERROR_SPREADSHEET_ERROR);
         if (column->target == EVD_LOAD_QUESTION &&
             evd_load_column_find(load->columns, column->target, column->reviewer) == at)
             parse_answers(&parser, at);
@@ -185,6 +216,8 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
         if (column->target == EVD_LOAD_NOTES) parse_notes(&parser, at);
         if (column->target == EVD_LOAD_EXTERNAL_ID) parse_external_id(&parser, at);
     }
+    parse_list_entry(&parser);
+    load->has_work |= row->problem != NULL || patch->decisions.count > 0;
     if (row->problem == NULL && patch->decisions.count + patch->external.count == 0) return false;
     size_t key = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil());
     if (key == load->columns.count)
@@ -208,6 +241,7 @@ static struct evd_outcome load_parse(struct evd_call *call) {
                                                   .read_row = read_row};
     struct evd_load *load = call->parts.state = EVD_NEW(call->arena, struct evd_load);
     load->file.layout = &layout;
+    load->call = call;
     load->values = EVD_NEW_ARRAY(call->arena, struct evd_external_value, EVD_EXTERNAL_VALUES);
     struct evd_outcome outcome = evd_import_file_init(call, &load->references);
     return outcome.code != EVD_OK ? outcome : evd_load_parameters_check(call);
@@ -239,7 +273,7 @@ const struct evd_command evd_command_load_external_data = {
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_FORM_VERSION_NOT_RENDERABLE),
     .query = EVD_QUERY(&evd_parameter_dry_run, &evd_parameter_delimiter, &evd_parameter_encoding, &evd_parameter_sheet,
                        &evd_parameter_map, &evd_parameter_load_column, &evd_parameter_load_member,
-                       &evd_parameter_load_reviewer, &evd_parameter_load_coding),
+                       &evd_parameter_load_reviewer, &evd_parameter_load_coding, &evd_parameter_load_decision),
     .references = true,
     .body_limit_bytes = EVD_BULK_FILE_BYTES,
     .parse = load_parse,

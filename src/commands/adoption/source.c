@@ -1,5 +1,6 @@
 #include "commands/adoption/source.h"
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/domain/cell.h"
 
 bool evd_load_is_known(const void *context, struct evd_text name) {
@@ -17,6 +18,28 @@ static bool identifies_study(const struct evd_load *load, struct evd_text name) 
     return false;
 }
 
+/* Lists what the file has, so that the user can map one of its columns. */
+static struct evd_table_refusal nothing_found(const struct evd_load *load, enum evd_error_code code,
+                                              const char *cause) {
+    enum { LIST_BYTES = 1200, NAME_BYTES = 60 };
+    bool is_table = load->file.table != NULL;
+    struct evd_reference_summary tags = {.column_count = 0};
+    struct evd_buffer out;
+    if (!is_table) tags = evd_references_summary(load->references.reader);
+    size_t count = is_table ? load->columns.count : tags.column_count, at = 0;
+    evd_buffer_init(&out, load->call->arena, 0);
+    evd_buffer_print(&out,
+                     "%s Map one, as in column=Verdict=decision, or give decision=include or decision=exclude for the "
+                     "whole file. The file has the %s",
+                     cause, is_table ? "columns" : "tags");
+    for (; at < count && out.size_bytes < LIST_BYTES; at++) {
+        struct evd_text name = is_table ? load->columns.items[at].name : tags.columns[at].column;
+        evd_buffer_print(&out, "%s " EVD_TEXT_FMT, at == 0 ? ":" : ",", EVD_TEXT_ARG(evd_text_cut(name, NAME_BYTES)));
+    }
+    evd_buffer_print(&out, at < count ? " and more." : ".");
+    return (struct evd_table_refusal){.code = code, .message = evd_buffer_text(&out)};
+}
+
 void evd_load_read_header(struct evd_call *call, struct evd_bulk_file *file) {
     struct evd_load *load = call->parts.state;
     const struct evd_table_header *header = evd_table_header(file->table);
@@ -25,8 +48,13 @@ void evd_load_read_header(struct evd_call *call, struct evd_bulk_file *file) {
         (struct evd_load_columns){EVD_NEW_ARRAY(call->arena, struct evd_load_column, header->count), header->count};
     for (size_t i = 0; i < header->count; i++)
         load->columns.items[i] = evd_load_column_of(call, load->form, header->names[i]);
+    evd_load_columns_prefer_asreview(call, load->columns);
     evd_load_columns_use_notes(call, load->columns);
     file->refusal = evd_load_columns_check(call, load->form, load->columns);
+    if (file->refusal.code == EVD_OK && !evd_load_columns_have_data(call, load->columns)) {
+        refusal = nothing_found(load, EVD_ERROR_NO_KNOWN_COLUMN, "No column holds decisions, answers or ids.");
+        file->refusal = evd_file_refusal(call, &refusal);
+    }
     if (file->refusal.code != EVD_OK) return;
     load->references.options.delimiter = header->delimiter;
     load->references.options.sheet = header->sheet;
@@ -46,12 +74,17 @@ static bool is_table(const struct evd_references *reader) {
     return reader == NULL || evd_cell_is(evd_text_from(evd_references_summary(reader).format), "csv;tsv;xlsx");
 }
 
+static bool body_contains(const struct evd_call *call, const char *word) {
+    return call->body.size_bytes > 0 && memmem(call->body.bytes, call->body.size_bytes, word, strlen(word)) != NULL;
+}
+
 /* A line of an abstract can pass for a header, so the import's reader decides the format. */
 void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file) {
     struct evd_load *load = call->parts.state;
     struct evd_import_file *references = &load->references;
     struct evd_arena *arenas = call->parts.arenas;
     struct evd_table_refusal refusal;
+    load->has_other_notes = body_contains(call, "RAYYAN-INCLUSION") || body_contains(call, "ASReview_");
     if (file->refusal.code == EVD_OK && is_table(references->reader)) return;
     load->columns = evd_load_columns_of_tags(call);
     size_t count = load->columns.count - 1;
@@ -90,24 +123,55 @@ static enum evd_table_next next_record(struct evd_load *load, struct evd_table_r
     return EVD_TABLE_ROW;
 }
 
-/* What the tags and notes hold is known only at the end of the file. */
+/* A table of nothing but studies and their External ID is meant to load only those. */
+static bool is_id_table(const struct evd_load *load) {
+    bool has_ids = false;
+    for (size_t i = 0; i < load->columns.count; i++) {
+        const struct evd_load_column *column = &load->columns.items[i];
+        has_ids |= evd_cell_is(column->name, "externalId;external id;external_id");
+        if (column->target == EVD_LOAD_DECISION || column->target == EVD_LOAD_NOTES) return false;
+    }
+    return has_ids && load->file.report.ignored_columns.count == 0;
+}
+
+/* What the rows hold is known only at the end of the file. The message is empty if the file can be loaded. */
+static struct evd_table_refusal check_content(const struct evd_load *load) {
+    struct evd_table_refusal refusal = {.code = EVD_ERROR_UNUSABLE_COLUMN};
+    for (size_t at = 0; at + 1 < load->columns.count && load->file.table == NULL; at++) {
+        if (load->has_tag[at]) continue;
+        refusal.name = load->columns.items[at].name;
+        refusal.message = EVD_TEXT("No record has this mapped tag or note.");
+        return refusal;
+    }
+    if (load->covidence_rows > 0 && load->first_row_without > 0) {
+        refusal.row = load->first_row_without;
+        refusal.message =
+            evd_text_print(load->call->arena,
+                           "Records with the note \"Exclusion reason:\": %lld. The one at row or line %lld "
+                           "has none. If all are excluded, give decision=exclude; otherwise split the file.",
+                           (long long)load->covidence_rows, (long long)refusal.row);
+        return refusal;
+    }
+    bool uses_notes = evd_load_column_find(load->columns, EVD_LOAD_NOTES, evd_uuid_nil()) < load->columns.count;
+    bool needs_work = !evd_uuid_is_nil(load->rules->settings->profile) && !is_id_table(load);
+    if (load->has_work || !(needs_work || (uses_notes && load->file.row_count == 0))) return refusal;
+    return nothing_found(load, refusal.code,
+                         uses_notes
+                             ? "The notes hold no decisions from Rayyan, ASReview or Covidence, and no column does."
+                             : "No column holds a decision.");
+}
+
 enum evd_table_next evd_load_next(struct evd_bulk_file *file, struct evd_table_row *row,
                                   struct evd_table_refusal *refusal) {
     struct evd_load *load = (struct evd_load *)file;
     enum evd_table_next next =
         file->table != NULL ? evd_table_next(file->table, row, refusal) : next_record(load, row, refusal);
-    for (size_t at = 0; at < load->columns.count && next == EVD_TABLE_END; at++) {
-        const struct evd_load_column *column = &load->columns.items[at];
-        *refusal = (struct evd_table_refusal){.code = EVD_ERROR_UNUSABLE_COLUMN, .name = column->name};
-        if (file->table == NULL && at + 1 < load->columns.count && !load->has_tag[at])
-            refusal->message = EVD_TEXT("No record has this mapped tag or note.");
-        else if (column->target == EVD_LOAD_NOTES && file->row_count == 0)
-            refusal->message = EVD_TEXT("The notes hold no decisions from Rayyan or ASReview. Map the column or tag "
-                                        "that has the decisions, as in column=Verdict=decision.");
-        if (refusal->message.size_bytes > 0) return EVD_TABLE_REFUSED;
-        struct evd_texts *ignored = &file->report.ignored_columns;
-        if (file->table != NULL && column->target == EVD_LOAD_NOTES && !load->has_noted_votes)
-            ignored->items[ignored->count++] = column->name;
-    }
+    if (next != EVD_TABLE_END) return next;
+    *refusal = check_content(load);
+    if (refusal->message.size_bytes > 0) return EVD_TABLE_REFUSED;
+    size_t notes = evd_load_column_find(load->columns, EVD_LOAD_NOTES, evd_uuid_nil());
+    struct evd_texts *ignored = &file->report.ignored_columns;
+    if (file->table != NULL && notes < load->columns.count && !load->has_noted_votes)
+        ignored->items[ignored->count++] = load->columns.items[notes].name;
     return next;
 }

@@ -12,8 +12,11 @@ struct evd_load {
     struct evd_load_columns columns;
     struct evd_import_file references;
     struct evd_external_value *values; /* of the current row */
-    evd_uuid form_version;             /* the same for all parts */
-    bool has_noted_votes;
+    struct evd_call *call;
+    evd_uuid form_version;                     /* the same for all parts */
+    bool has_noted_votes, has_work;            /* has_work: a row has a decision, an answer or a problem */
+    bool has_other_notes;                      /* from Rayyan or ASReview, so Covidence's are from an earlier review */
+    int64_t covidence_rows, first_row_without; /* of the rows with and without Covidence's exclusion reason */
     /* Without a table: the current record's cells, and the mapped tags that have had a value. */
     struct evd_table_cell cells[EVD_LIMIT_STUDY_LABELS + 1];
     bool has_tag[EVD_LIMIT_STUDY_LABELS];

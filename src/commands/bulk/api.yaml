@@ -68,12 +68,16 @@ types:
       claimedUntil: When that claim expires unless it is renewed.
       lockedBy: The operation that has locked the study.
       heldBy: The study that holds the identifier, or gets it in an earlier row.
+  decision_count:
+    description: One reviewer's screening decisions.
+    members: {reviewerId: The member., includes: Decisions to include., excludes: Decisions to exclude.}
   bulk_report:
     description: The summary of a bulk update.
     members:
       fileSha256: The digest of the uploaded file.
       fileBytes: Its size.
       ignoredColumns: Columns that were not read.
+      reviewers: The decisions in the file's valid rows, new or not, for the first 500 reviewers.
       planDigest: A digest of the planned results.
       changed: Studies that the plan changes.
       unchanged: Studies that already have the file's values.

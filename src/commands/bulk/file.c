@@ -2,6 +2,7 @@
 
 #include "commands/import/import_file.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/formats/spreadsheet.h"
 
 #include <ctype.h>
 
@@ -89,6 +90,7 @@ static void open_file(struct evd_call *call, struct evd_bulk_file *file) {
     struct evd_table_options options = evd_file_options(call);
     options.is_known = file->layout->is_known;
     options.context = call;
+    options.may_be_export = file->layout == &evd_bulk_layout_fields;
     call->parts.arenas[EVD_BULK_READER_ARENA].cap_bytes = EVD_TABLE_READER_BYTES;
     file->report.file_sha256 = body_sha256(call);
     file->report.file_bytes = (int64_t)call->body.size_bytes;
@@ -147,11 +149,12 @@ static void parse_field(struct parser *parser, size_t column) {
     while (strcmp(field->key, column_name(column)) != 0)
         field++;
     if (column == YEAR) {
-        if (!evd_text_to_i64(trimmed(parser, YEAR), &values->year) || values->year < field->least ||
+        if (!evd_text_to_i64(evd_given_whole(trimmed(parser, YEAR)), &values->year) || values->year < field->least ||
             values->year > field->most)
             reject(parser, YEAR, EVD_ERROR_MALFORMED_YEAR);
         return;
     }
+    if (strcmp(field->key, "pmid") == 0) parser->cells[column].text = evd_given_whole(trimmed(parser, column));
     struct evd_text text = parse_text(parser, column, field->max);
     if (column < EVD_STUDY_IDENTIFIERS && (parser->cells[column].lost_digits || is_scientific(text)))
         reject(parser, column, EVD_ERROR_LOST_DIGITS);
@@ -177,6 +180,11 @@ static void parse_decision(struct parser *parser) {
 
 static void parse_row(struct parser *parser) {
     struct evd_study_patch *patch = parser->row->patch;
+    /* Planning checks free text, where a study may hold such a value already. */
+    for (size_t column = 0; column < COLUMNS; column++)
+        if ((column < EVD_STUDY_IDENTIFIERS || column >= YEAR) && strcmp(column_name(column), "customId") != 0 &&
+            evd_spreadsheet_is_error(parser->cells[column].text))
+            reject(parser, column, EVD_ERROR_SPREADSHEET_ERROR);
     parser->row->study = parse_id(parser, STUDY_ID);
     for (size_t column = 0; column < EVD_STUDY_FIELDS; column++) {
         if (trimmed(parser, column).size_bytes == 0) continue;

@@ -1,7 +1,11 @@
 /* Planning: fold the file's rows, or the before-images of the update to undo, into one change per study. */
 #include "commands/bulk/bulk.h"
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/external.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/title.h"
+#include "evidenced/formats/csv_write.h"
+#include "evidenced/formats/spreadsheet.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
@@ -200,6 +204,26 @@ static void read_rows(struct evd_call *call, struct evd_phase_step *step) {
     }
 }
 
+/* Leaves in the patch only the fields that the user edited, and refuses one that a spreadsheet damaged. */
+static struct evd_bulk_problem *keep_edits(const struct evd_study *study, struct evd_study_patch *patch,
+                                           struct evd_arena *arena) {
+    struct evd_study_row stored = evd_study_row_of(study);
+    struct evd_buffer unescaped;
+    evd_buffer_init(&unescaped, arena, 0);
+    patch->fields = evd_study_patch_edited_fields(study, patch);
+    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++) {
+        struct evd_text text = evd_study_row_text(patch->values, i);
+        enum evd_error_code code;
+        if ((patch->fields & 1U << i) == 0) continue;
+        /* A CSV export that was saved as a workbook still has its formula escapes. */
+        if (evd_text_equal(evd_csv_unescape(text, &unescaped), evd_study_row_text(&stored, i)))
+            patch->fields &= ~(1U << i);
+        else if (evd_spreadsheet_is_damaged(evd_study_field_name(i), text, &code))
+            return evd_bulk_problem_new(arena, code, evd_study_field_name(i));
+    }
+    return NULL;
+}
+
 static struct evd_bulk_problem *fold_row(struct evd_call *call, struct evd_phase_step *step,
                                          const struct evd_bulk_row *row, struct evd_bulk_change *change,
                                          const struct evd_study *study) {
@@ -220,7 +244,8 @@ static struct evd_bulk_problem *fold_row(struct evd_call *call, struct evd_phase
         (change->after != NULL && overwrites_unseen_decision(change, study)))
         return evd_bulk_problem_new(arena, EVD_ERROR_EXISTING_DECISION, "decision");
     struct evd_study_patch patch = *row->patch;
-    patch.fields = evd_study_patch_edited_fields(so_far, &patch);
+    problem = keep_edits(so_far, &patch, arena);
+    if (problem != NULL) return problem;
     if (change->row == 0) change->row = row->row;
     return compute(call, step, change, study, evd_study_patched(so_far, &patch, arena));
 }
@@ -241,6 +266,7 @@ static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
     struct evd_bulk_state *state = step->state;
     struct evd_bulk_batch *batch = step->reads;
     const struct evd_bulk_chunk *chunk = evd_bulk_related(batch, EVD_IN_BULK_CHUNK, chunk_id(call, state));
+    struct evd_bulk_report *report = evd_bulk_report_of(step);
     struct evd_uuid_map folded;
     evd_uuid_map_init(&folded, evd_call_arena(call), batch->count);
     for (size_t i = 0; i < batch->count; i++) {
@@ -258,6 +284,9 @@ static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
         }
         struct evd_bulk_problem *problem = fold_row(call, step, row, change, batch->studies[i]);
         if (problem != NULL) refuse_row(call, step, row, problem);
+        for (size_t at = 0; at < row->patch->decisions.count && problem == NULL; at++)
+            evd_decision_counts_add(&report->reviewers.items, &report->reviewers.count,
+                                    &row->patch->decisions.items[at], evd_call_arena(call));
     }
     step->operation->visited += (int64_t)batch->count;
     state->next_row += (int64_t)batch->count;

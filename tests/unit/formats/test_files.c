@@ -34,6 +34,29 @@ START_TEST(the_layouts_of_other_programs_are_read) {
     static const struct {
         const char *name, *reads;
     } files[] = {
+        {"ais.enw", "1-4 title=Trust in step counters authors=Lund, Ada year=2020\n"
+                    "7-10 title=Alarms on night shifts authors=Moe, Ben year=2018 journal=Sleep Notes\n"},
+        {"cnki.txt",
+         "1-12 title=太极拳对老年人平衡的影响 abstract=目的:观察太极拳的效果。 authors=张三;赵四; year=2021 "
+         "journal=示例学报 volume=12 issue=04 pages=33-36 keywords=太极拳;平衡\n"
+         "14-20 title=步态训练研究 abstract=综述。 authors=钱五 year=2019\n"},
+        {"ictrp.xml",
+         "1 title=Honey for coughs abstract=Inclusion Criteria: Adults\nCough for <7 days\nCondition: Cough "
+         "year=2021 journal=ISRCTN customId=ISRCTN90000011 url=https://registry.example.org/ISRCTN90000011\n"
+         "2 title=Stair climbing after knee surgery year=2019 customId=NCT09000012\n"},
+        {"ovid_field_names.txt",
+         "9-33 title=Stair climbing after knee surgery. abstract=BACKGROUND: Stairs are hard.\nRESULTS: Patients "
+         "climbed "
+         "sooner. authors=Lund, Ada; Moe, Ben. year=2020 journal=Gait Studies doi=https://dx.doi.org/10.5555/gait.1 "
+         "pmid=31000001 volume=31 issue=2 pages=12-19 keywords=Gait; Humans\n"
+         "42-52 title=Naps on night shifts. authors=Berg C.; Dahl D. year=2018 journal=Sleep Notes pmid=31000002 "
+         "volume=7 issue=1 pages=101-110\n"},
+        {"pubmed_book.xml",
+         "1 title=Stairs abstract=How to climb. authors=Lund, Ada year=2022 journal=Handbook of Gait pmid=31000003\n"},
+        {"zotero.json",
+         "1 title=E. coli in tea at <65 °C abstract=None was found. authors=van der Berg, Jan; Tea Study "
+         "Group year=2021 journal=Tea & Health doi=10.5555/tea.1 pmid=31000004 volume=3 issue=2 pages=5-9\n"
+         "2 title=Naps year=2018 url=https://example.org/naps\n"},
         {"asreview.ris", "1-7 " SLEEP " keywords=sleep; shifts\n8-11 title=Naps\n"},
         {"cochrane.ris",
          "5-16 " SLEEP " abstract=An abstract. authors=Moe, A; Doe, B year=2019 journal=Journal of Rest "

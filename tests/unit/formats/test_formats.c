@@ -183,11 +183,138 @@ START_TEST(no_record_is_skipped_silently) {
     expect_sample("bibtex", "@book{a, title={A}}\nTY  - JOUR\nTI  - B\nER  - \n",
                   "1 title=A\nrefused unreadableFile 0 0 \n");
     expect_sample("pubmed", "PMID- 1\nTI  - A\nSO  - Gait.PMID- 2\nTI  - B\n",
-                  "1-3 title=A pmid=1\n4 refused outsideRecord 0 \n");
+                  "1-3 refused unterminatedRecord 0 \n4 title=B pmid=2\n");
+}
+END_TEST
+
+START_TEST(a_record_that_starts_in_the_middle_of_a_line_refuses_the_one_that_was_cut) {
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nAB  - sooTY  - JOUR\nTI  - B\nDO  - 10.1/b\nER  - \n",
+                  "1-3 refused unterminatedRecord 0 \n4-6 title=B doi=10.1/b\n");
+    expect_sample("ris", "TY  - JOTY  - JOUR\nTI  - B\nER  - \n", "1 refused unterminatedRecord 0 \n2-3 title=B\n");
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nATY  - BOOK\nTI  - B\nER  - \n",
+                  "1-3 refused unterminatedRecord 0 \n4-5 title=B\n");
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nER  - TY  - JOUR\nTI  - SAFETY  - RCT\nER  - \n",
+                  "1-3 title=A\n4-5 title=SAFETY  - RCT\n");
+    expect_sample("web-of-science", "PT J\nAU Moe, A\nTI WalPT J\nAU Doe, B\nTI CPT J\nER\n",
+                  "1-3 refused unterminatedRecord 0 \n4-6 title=CPT J authors=Doe, B\n");
+    expect_sample("endnote", "%0 Book\n%A Mo%0 Book\n%T B\n", "1-2 refused unterminatedRecord 0 \n3 title=B\n");
+    expect_sample("refworks", "RT Book, Whole\nA1 MoRT Journal Article\nT1 B\n",
+                  "1-2 refused unterminatedRecord 0 \n3 title=B\n");
+}
+END_TEST
+
+START_TEST(endnote_records_need_no_type) {
+    expect_sample("endnote", "%A Moe\n%T A\n%X x\n\ny\n%D 2019\n\n%0 Book\n%T B\n\n%A Doe\n%T C\n",
+                  "1-6 title=A abstract=x y authors=Moe year=2019\n8-9 title=B\n11-12 title=C authors=Doe\n");
+    expect_sample("endnote", "%T A\n%0 Book\n%D 2019\n%T B\n%0 Book\n", "1-3 title=A year=2019\n4-5 title=B\n");
+    expect_sample("endnote", "%0 Book\n%T A\n%D 2019\n%T Translated\n",
+                  "1-3 title=A year=2019\n4 refused outsideRecord 0 \n");
+    expect_sample("bibtex", "%This is a comment\n@book{a, title={A}}\n", "2 title=A\n");
+}
+END_TEST
+
+START_TEST(ovid_records_with_field_names_need_no_indentation_or_counter) {
+    expect_sample("ovid", "<1>\nTitle\nA\nAbstract\nThey walked.\nYear of Publication\n2020\n\n<2>\nTitle\nB\n",
+                  "2-7 title=A abstract=They walked. year=2020\n10-11 title=B\n");
+    expect_sample("ovid", "Accession Number\n  1\nTitle\n  A\nAccession Number\n  2\nTitle\n  B\n",
+                  "1-4 title=A\n5-8 title=B\n");
+    expect_sample("ovid", "<1>\nTitle\n  A\n\nTY  - JOUR\nTI  - B\nER  - \n", "refused unreadableFile 0 0 \n");
+    expect_sample("ris", "TY  - JOUR\nTI  - A\nER  - \n<1>\nTitle\n  B\n",
+                  "1-3 title=A\nrefused unreadableFile 0 0 \n");
+}
+END_TEST
+
+START_TEST(csl_json_is_read_in_each_wrapping_and_other_json_is_refused) {
+    static const char *const files[] = {
+        "[{\"title\":\"A\"},{\"title\":\"}\\\"\"}]", "{\"items\": [{\"title\":\"A\"}, {\"title\":\"}\\\"\"}]}\n",
+        "```json\n{\"title\":\"A\"}\n{\"title\":[\"}\\\"\"]}\n```\n", "[{\"title\":\"A\"}]\n[{\"title\":\"}\\\"\"}]"};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        expect_sample("csl-json", files[i], "1 title=A\n2 title=}\"\n");
+    expect_sample("csl-json", "[{\"title\":\"A\"},", "1 title=A\nrefused unreadableFile 0 0 \n");
+    expect_sample("csl-json", "[{\"title\":\"A\"}, 7]", "1 title=A\nrefused unreadableFile 0 0 \n");
+    expect_sample("csl-json", "[{\"title\":A}]", "refused unreadableFile 0 0 \n");
+    expect_sample("csl-json", "[{\"title\":\"A\",\"authors\":[\"Moe\"]}]", "refused unreadableFile 0 0 \n");
+}
+END_TEST
+
+START_TEST(xml_may_have_forbidden_references_anywhere_in_a_chunk) {
+    static char file[40 * 1024];
+    for (int padding = 32 * 1024 - 70; padding < 32 * 1024 - 20; padding++) {
+        (void)snprintf(
+            file, sizeof file,
+            "<xml>%*s<record><titles><title>A&#xB;B&#11;&#0;&#55357;&#56620;&#38;</title></titles></record></xml>",
+            padding, "");
+        expect_reading(evd_text_from(file), &detect, "1 title=A B 🔬&\n");
+    }
+}
+END_TEST
+
+START_TEST(entities_are_decoded_in_prose) {
+    static const char *const cases[][2] = {
+        {"Alzheimer&#39;s &amp; sleep", "Alzheimer's & sleep"},
+        {"p &amp;lt; 0.05&nbsp;", "p < 0.05"},
+        {"&beta;&Beta; &AElig;&zwnj;&#x3b1;&#X3B1; M&uuml;sli", "βΒ Æ\u200Cαα Müsli"},
+        {"&#147;A&#148;&#0;&#55357;&#56620;", "“A” 🔬"},
+        {"R&D; AT&T &amp &; &#; &#55357; &#1114112; &", "R&D; AT&T &amp &; &#; &#55357; &#1114112; &"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char file[300], expected[300];
+        (void)snprintf(file, sizeof file, "title,abstract,url\n%s,%s,http://a?b&amp;c\n", cases[i][0], cases[i][0]);
+        (void)snprintf(expected, sizeof expected, "2 title=%s abstract=%s url=http://a?b&amp;c\n", cases[i][1],
+                       cases[i][1]);
+        expect_sample("csv", file, expected);
+    }
+}
+END_TEST
+
+START_TEST(an_encoding_that_holds_letters_back_loses_none) {
+    expect_reading(EVD_TEXT("title\n\xF9\xEC\xE5\xED"),
+                   &(struct evd_reference_options){.encoding = EVD_TEXT("windows-1255")}, "2 title=שלום\n");
+    expect_reading(EVD_TEXT("title\nVi\xEAt Nam"),
+                   &(struct evd_reference_options){.encoding = EVD_TEXT("windows-1258")}, "2 title=Viêt Nam\n");
+}
+END_TEST
+
+START_TEST(a_list_of_identifiers_is_named_as_such) {
+    static const char *const cases[][2] = {{"31000001\r\n31000002\r\n", "list of PMIDs"},
+                                           {"PMID: 31000001, 31000002", "list of PMIDs"},
+                                           {"10.1/a;b\nhttps://doi.org/10.1/c\n", "list of DOIs"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct reading reading;
+        (void)reading_tell(&reading, evd_text_from(cases[i][0]), &detect);
+        ck_assert_ptr_nonnull(strstr(reading.refusal.message.bytes, cases[i][1]));
+        reading_done(&reading);
+    }
+}
+END_TEST
+
+START_TEST(what_a_spreadsheet_damaged_is_left_out_with_a_warning) {
+    static const char *const dates[] = {"4-Mar", "Mar-04", "04. Mrz", "3/4/26", "04.03.2026", "2026-03-04 00:00:00",
+                                        "3月4日"};
+    static const char *const issues[] = {"3-4", "3/4", "Mar-Apr", "4 March", "Jan 15", "1-2-3", "2019-20", "Suppl. 01"};
+    char file[100], expected[100];
+    for (size_t i = 0; i < sizeof dates / sizeof *dates; i++) {
+        (void)snprintf(file, sizeof file, "title,issue\nA,%s\n", dates[i]);
+        expect_sample("csv", file, "2 title=A warning convertedToDate 2 issue\n");
+    }
+    for (size_t i = 0; i < sizeof issues / sizeof *issues; i++) {
+        (void)snprintf(file, sizeof file, "title,issue\nA,%s\n", issues[i]);
+        (void)snprintf(expected, sizeof expected, "2 title=A issue=%s\n", issues[i]);
+        expect_sample("csv", file, expected);
+    }
+    expect_sample("csv", "title,journal,doi\n#MeToo!,#N/A,#BEZUG!\n#NAME?,,10.1/x\n#REF!,,\n",
+                  "2 title=#MeToo! warning spreadsheetError 2 journal warning spreadsheetError 3 doi\n"
+                  "3 doi=10.1/x warning spreadsheetError 1 title\n4 refused spreadsheetError 1 title\n");
+    expect_sample("csv", "title,studyId\n'-Omics,1\n", "2 title=-Omics\n");
 }
 END_TEST
 
 EVD_TEST_MAIN("formats", each_format_is_detected_from_its_content, tables_are_read_as_people_save_them,
               vendors_ris_is_read_whole, ambiguous_and_damaged_files_are_refused,
               the_user_maps_columns_and_the_summary_reports_them, converted_text_is_read_across_windows,
-              ovid_text_is_read_below_its_search_history_with_the_source_split, no_record_is_skipped_silently)
+              ovid_text_is_read_below_its_search_history_with_the_source_split, no_record_is_skipped_silently,
+              a_record_that_starts_in_the_middle_of_a_line_refuses_the_one_that_was_cut, endnote_records_need_no_type,
+              ovid_records_with_field_names_need_no_indentation_or_counter,
+              csl_json_is_read_in_each_wrapping_and_other_json_is_refused,
+              xml_may_have_forbidden_references_anywhere_in_a_chunk, entities_are_decoded_in_prose,
+              an_encoding_that_holds_letters_back_loses_none, a_list_of_identifiers_is_named_as_such,
+              what_a_spreadsheet_damaged_is_left_out_with_a_warning)

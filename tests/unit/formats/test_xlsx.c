@@ -14,13 +14,15 @@ static char archive[256 * 1024];
 /* Valid until the next call. The second sheet is the archive's last entry. */
 static struct evd_text workbook(const char *first, const char *second) {
     const char *const parts[][2] = {
-        {"xl/workbook.xml", "<workbook><sheet name='One' r:id='a'/><sheet name='Two' r:id='b'/></workbook>"},
-        {"xl/_rels/workbook.xml.rels",
-         "<R><R Id='a' Type='/worksheet' Target='a'/><R Type='/styles' Target='f'/>"
+        {"_rels/.rels", "<R><R Type='/officeDocument' Target='/xl/main/book.xml'/></R>"},
+        {"xl/main/book.xml", "<workbook><sheet name='One' r:id='a'/><sheet name='Two' r:id='b'/></workbook>"},
+        {"xl/main/_rels/book.xml.rels",
+         "<R><R Id='a' Type='/worksheet' Target='../a'/><R Type='/styles' Target='./f'/>"
          "<R Id='b' Type='/worksheet' Target='/xl/b'/><R Type='/sharedStrings' Target='s'/></R>"},
-        {"xl/s", "<sst><si><r><t>Rich_x000A_</t></r><r><t>text</t></r><rPh><t>hint</t></rPh></si></sst>"},
-        {"xl/f", "<s><numFmt numFmtId='164' formatCode='0000'/><cellStyleXfs><xf/></cellStyleXfs>"
-                 "<cellXfs><xf/><xf numFmtId='14'/><xf numFmtId='164'/></cellXfs></s>"},
+        {"xl/main/s", "<sst><si><r><t>Rich_x000A_</t></r><r><t>text</t></r><rPh><t>hint</t></rPh></si></sst>"},
+        {"xl/main/f", "<s><numFmt numFmtId='164' formatCode='0000'/><numFmt numFmtId='165' "
+                      "formatCode='m/d'/><cellStyleXfs><xf/></cellStyleXfs>"
+                      "<cellXfs><xf/><xf numFmtId='14'/><xf numFmtId='164'/><xf numFmtId='165'/></cellXfs></s>"},
         {"xl/a", first},
         {"xl/b", second}};
     zip_source_t *file = zip_source_buffer_create(NULL, 0, 0, NULL);
@@ -45,6 +47,20 @@ START_TEST(cells_are_read_as_the_spreadsheet_shows_them) {
         &(struct evd_reference_options){0},
         "2 title=Rich\ntext year=2019 customId=0007\n3-4 empty\n5 title=B customId=31000001\n"
         "6 title=C warning lostDigits 3 Custom ID\n");
+}
+END_TEST
+
+START_TEST(errors_and_dates_are_not_data) {
+    expect_reading(
+        workbook(SHEET(""),
+                 SHEET("<row>" TEXT_CELL("Title") TEXT_CELL("Issue") TEXT_CELL(
+                     "Custom ID") "</row>"
+                                  "<row>" TEXT_CELL("A") "<c s='3'><v>46085</v></c><c t='e'><v>#BUSY!</v></c></row>"
+                                                         "<row>" TEXT_CELL(
+                                                             "B") "<c><v>4</v></c><c s='1'><v>46085</v></c></row>")),
+        &(struct evd_reference_options){0},
+        "2 title=A warning spreadsheetError 3 Custom ID warning convertedToDate 2 Issue\n"
+        "3 title=B issue=4 warning lostDigits 3 Custom ID\n");
 }
 END_TEST
 
@@ -114,6 +130,6 @@ START_TEST(a_huge_zip_directory_is_refused_before_it_is_loaded) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: XLSX", cells_are_read_as_the_spreadsheet_shows_them,
+EVD_TEST_MAIN("formats: XLSX", errors_and_dates_are_not_data, cells_are_read_as_the_spreadsheet_shows_them,
               one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
               a_zip_bomb_is_refused_even_if_it_lies_about_its_size, a_huge_zip_directory_is_refused_before_it_is_loaded)

@@ -203,7 +203,7 @@ export function ImportPage() {
       lead="Add the results of a search. Records that are already in the project are matched, not added again."
     >
       <Upload kind="import" send={send} applyLabel={applyLabel} Report={ImportReport}>
-        <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, BibTeX, CSV or Excel.">
+        <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP, BibTeX, CSL-JSON, CSV or Excel.">
           <input type="file" name="file" required />
         </Field>
         <div class="columns">
