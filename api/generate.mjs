@@ -399,7 +399,7 @@ const fileTypes = ['text/csv', 'text/tab-separated-values', 'application/x-resea
 
 function requestBody(command) {
   if (!command.references)
-    return { required: true, content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
+    return { required: tables.types[command.request].some(field => field.need !== 'optional'), content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
   const file = { schema: { type: 'string' } };
   const example = { ...file, example: words('operations', command.name, 'request') };
   return { required: true, content: Object.fromEntries(fileTypes.map((type, i) => [type, i === 0 ? example : file])) };

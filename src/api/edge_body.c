@@ -78,6 +78,9 @@ static struct evd_edge_reply *refuse(struct evd_edge_request *request, bool is_r
 
 struct evd_edge_reply *evd_edge_refuse_body(struct evd_edge_request *request) {
     const struct evd_command *command = request->call.command;
+    struct evd_text length = evd_http_exchange_header(request->exchange, "Content-Length");
+    bool is_empty = !request->exchange->is_chunked && (length.bytes == NULL || evd_text_equal(length, EVD_TEXT("0")));
+    if (is_empty && evd_command_body_is_optional(command)) return NULL;
     return command->request == NULL && !command->references ? NULL : refuse(request, command->references);
 }
 

@@ -12,6 +12,7 @@
 
 static const char *with_options(struct evd_ctl *ctl, const char *path, const char *query) {
     const char *as_of = evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF);
+    const char *format_version = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT_VERSION);
     struct evd_buffer target;
     evd_buffer_init(&target, &ctl->arena, 256);
     evd_buffer_print(&target, "%s%s", path, query);
@@ -19,6 +20,7 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_NAMES)) evd_ctl_query(&target, "names", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
+    if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
     evd_buffer_add_byte(&target, '\0');
     return (const char *)target.bytes;
 }
@@ -88,7 +90,9 @@ static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
 #define EXPORTING                                                                                                      \
     (EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(SPREADSHEET_SAFE) |               \
      EVD_CTL_TAKES(SPREADSHEET_RAW) | EVD_CTL_TAKES(BOM) | EVD_CTL_TAKES(AS_OF))
-#define OF_FORM (EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(IDS_ONLY))
+#define OF_FORM                                                                                                        \
+    (EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(IDS_ONLY) |          \
+     EVD_CTL_TAKES(FORMAT_VERSION))
 
 const struct evd_ctl_verb evd_ctl_verb_export_answers = {
     .name = "export answers",
@@ -172,7 +176,7 @@ static enum evd_ctl_exit review(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_review = {
     .name = "export review",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(NAMES),
+    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FORMAT_VERSION),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export all data sets as a zip with a manifest.",
     .example = "evidencectl export review --as-of 2026-03-01 -o review.zip",

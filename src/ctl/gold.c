@@ -58,6 +58,37 @@ const struct evd_ctl_verb evd_ctl_verb_task_approve = {
     .run = approve_tasks,
 };
 
+static enum evd_ctl_exit set_consensus(struct evd_ctl *ctl) {
+    bool is_on = strcmp(ctl->operands[0], "on") == 0;
+    if (!is_on && strcmp(ctl->operands[0], "off") != 0) return evd_ctl_misuse(ctl, "Give `on` or `off`.");
+    return evd_ctl_post(ctl, EVD_CTL_PATH_FORM_CONSENSUS, NULL, json_pack("{s:b}", "consensus", is_on));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_task_consensus = {
+    EVD_CTL_PROJECT_VERB("task consensus", "on|off", TEXT, 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(FORM)),
+    .summary = "Let reconcilers settle the studies that they extracted.",
+    .example = "evidencectl task consensus on --form $FORM",
+    .run = set_consensus,
+};
+
+static enum evd_ctl_exit retract_gold(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_GET_GOLD, NULL, NULL);
+    struct evd_ctl_answer gold;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &gold);
+    if (status != EVD_CTL_DONE) return status;
+    json_t *body = json_pack("{s:s, s:s}", "baseGold", evd_ctl_member(gold.json, "goldId"), "reason",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_REASON));
+    evd_ctl_answer_done(&gold);
+    return post(ctl, EVD_CTL_PATH_RETRACT_GOLD, body);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_task_retract = {
+    EVD_CTL_PROJECT_VERB("task retract", "", TEXT, 0, EVD_CTL_CHANGING, ON_TASK | EVD_CTL_TAKES(REASON)),
+    .summary = "Take a study's gold out of exports, and reopen its task.",
+    .example = "evidencectl task retract --form $FORM --study $STUDY --reason 'Wrong paper'",
+    .run = retract_gold,
+};
+
 static enum evd_ctl_exit list_queries(struct evd_ctl *ctl) {
     static const struct evd_ctl_column columns[] = {
         {"QUERY", "id"}, {"STUDY", "studyId"}, {"QUESTION", "target.question"}, {"MESSAGE", "message"}};

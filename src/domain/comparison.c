@@ -1,8 +1,10 @@
 #include "evidenced/domain/comparison.h"
 
+#include "domain/alignment.h"
 #include "domain/answer_private.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/draft.h"
+#include "evidenced/domain/form_change.h"
 #include "evidenced/records/keys.h"
 
 enum { LETTERS = 26 };
@@ -19,136 +21,50 @@ static bool same_value(const struct evd_answer *a, const struct evd_answer *b) {
     return memcmp(left.bytes, right.bytes, sizeof left.bytes) == 0;
 }
 
-/* Aligning: one candidate's answers under the shared instance ids. */
+/* Options that a later version of the form mapped or removed. */
 
-struct pair_use {
-    evd_uuid parent; /* of the renamed instance; nil: the pair matched none */
-    bool collides;
-};
-
-struct aligner {
-    const struct evd_comparison *comparison;
-    const struct evd_resolution *resolution;
-    struct evd_arena *arena;
-    struct pair_use *uses;
-    struct evd_uuid_map parents; /* of all candidates' instances, by derived id */
-    /* Of the current candidate. */
-    struct evd_uuid_map renamed, name_counts, taken;
-};
-
-static evd_uuid key_of(struct evd_text element) {
-    return evd_uuid_derive("element", &element, 1);
+struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
+                                       size_t at, struct evd_arena *arena) {
+    const struct evd_annotation_revision *from = candidate->revisions[at];
+    struct evd_answer answer = {from->question, from->path.items, from->path.count, &from->value, from->notes, no_text};
+    struct evd_answer_value value = from->value;
+    if (evd_form_history_map(comparison->history, candidate->form_version_seq, comparison->mapped_seq, from->question,
+                             &value, arena))
+        answer.value = evd_arena_copy(arena, &value, sizeof value);
+    return answer;
 }
 
-static struct evd_text renamed(const struct aligner *aligner, struct evd_text element) {
-    const char *id = evd_uuid_map_get(&aligner->renamed, key_of(element));
-    return id == NULL ? element : evd_text_from(id);
-}
-
-static evd_uuid derived_id(struct aligner *aligner, evd_uuid parent, struct evd_text name) {
-    name = evd_text_trim(name);
-    char *folded = EVD_NEW_ARRAY(aligner->arena, char, name.size_bytes + 1);
-    for (size_t i = 0; i < name.size_bytes; i++)
-        folded[i] = (char)(name.bytes[i] >= 'A' && name.bytes[i] <= 'Z' ? name.bytes[i] - 'A' + 'a' : name.bytes[i]);
-    const struct evd_text parts[] = {evd_uuid_part(&parent), {folded, name.size_bytes}};
-    evd_uuid key = evd_uuid_derive("instanceName", parts, 2);
-    uint64_t *count = evd_uuid_map_get(&aligner->name_counts, key);
-    if (count == NULL) count = EVD_NEW(aligner->arena, uint64_t);
-    evd_uuid_map_put(&aligner->name_counts, key, count);
-    return evd_made_id("goldInstance", aligner->comparison->task, key, (*count)++);
-}
-
-static void rename_instance(struct aligner *aligner, const struct evd_answer *answer, struct evd_text label) {
-    evd_uuid parent = evd_answer_context(answer->question, answer->path, answer->path_count - 1);
-    evd_uuid id = derived_id(aligner, parent, answer->value->text);
-    evd_uuid_map_put(&aligner->parents, id, evd_arena_copy(aligner->arena, &parent, sizeof parent));
-    size_t at = 0; /* ends at a spare slot when no pair applies */
-    for (; at < aligner->resolution->pairs.count; at++) {
-        const struct evd_instance_pair *pair = &aligner->resolution->pairs.items[at];
-        if (!evd_uuid_equal(pair->instance, id) ||
-            (pair->candidate.size_bytes > 0 && !evd_text_equal(pair->candidate, label)))
-            continue;
-        id = pair->same_as;
-        break;
+/* The first option of the answer that the published version of its question lacks; empty if there is none. */
+static struct evd_text removed_option(const struct evd_comparison *comparison, const struct evd_answer *answer) {
+    if (comparison->published == NULL) return no_text;
+    const struct evd_question *asked = evd_definition_question(comparison->pinned, answer->question);
+    const struct evd_question *now = evd_definition_question(comparison->published, answer->question);
+    if (asked == NULL || now == NULL || asked->options.count == 0 || now->options.count == 0) return no_text;
+    const struct evd_text *chosen = &answer->value->text;
+    size_t count = answer->value->kind == EVD_ANSWER_TEXT;
+    if (evd_answer_is_element(answer->question, answer->path, answer->path_count)) {
+        chosen = &answer->path[answer->path_count - 1].element;
+        count = 1;
+    } else if (answer->value->kind == EVD_ANSWER_TEXTS) {
+        chosen = answer->value->texts.items;
+        count = answer->value->texts.count;
     }
-    struct pair_use *use = &aligner->uses[at], *earlier = evd_uuid_map_get(&aligner->taken, id);
-    use->parent = parent;
-    if (earlier != NULL) earlier->collides = use->collides = true;
-    evd_uuid_map_put(&aligner->taken, id, use);
-    char *text = EVD_NEW_ARRAY(aligner->arena, char, EVD_UUID_TEXT_BYTES + 1);
-    evd_uuid_format(id, text);
-    evd_uuid_map_put(&aligner->renamed, key_of(answer->path[answer->path_count - 1].element), text);
+    for (size_t i = 0; i < count; i++)
+        if (!evd_question_offers(now, chosen[i])) return chosen[i];
+    return no_text;
 }
 
-static int by_text(const void *a, const void *b) {
-    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
-}
-
-/* Lists are sets. Sorting them hides the order in which a reviewer clicked. */
-static void align_list(const struct aligner *aligner, struct evd_answer *answer) {
-    if (answer->value->kind != EVD_ANSWER_TEXTS || answer->value->texts.count == 0) return;
-    struct evd_answer_value *value = evd_arena_copy(aligner->arena, answer->value, sizeof *value);
-    value->texts.items = EVD_NEW_ARRAY(aligner->arena, struct evd_text, value->texts.count);
-    for (size_t i = 0; i < value->texts.count; i++)
-        value->texts.items[i] = renamed(aligner, answer->value->texts.items[i]);
-    qsort(value->texts.items, value->texts.count, sizeof *value->texts.items, by_text);
-    answer->value = value;
-}
-
-/* An instance sorts before everything below it. */
-static int outermost_first(const void *a, const void *b) {
-    const struct evd_answer *left = a, *right = b;
-    int order = evd_path_compare(left->path, left->path_count, right->path, right->path_count);
-    return order != 0 ? order
-                      : evd_answer_is_element(right->question, right->path, right->path_count) -
-                            evd_answer_is_element(left->question, left->path, left->path_count);
-}
-
-static struct evd_answer *align(struct aligner *aligner, const struct evd_candidate *candidate) {
-    struct evd_answer *answers = EVD_NEW_ARRAY(aligner->arena, struct evd_answer, candidate->count + 1);
-    evd_uuid_map_init(&aligner->renamed, aligner->arena, candidate->count);
-    evd_uuid_map_init(&aligner->name_counts, aligner->arena, candidate->count);
-    evd_uuid_map_init(&aligner->taken, aligner->arena, candidate->count);
-    for (size_t i = 0; i < candidate->count; i++) {
-        const struct evd_annotation_revision *from = candidate->revisions[i];
-        answers[i] =
-            (struct evd_answer){from->question, from->path.items, from->path.count, &from->value, from->notes, no_text};
-    }
-    qsort(answers, candidate->count, sizeof *answers, outermost_first);
-    for (struct evd_answer *answer = answers; answer < answers + candidate->count; answer++) {
-        if (answer->path_count == 0) continue;
-        struct evd_path_step *path = evd_arena_copy(aligner->arena, answer->path, answer->path_count * sizeof *path);
-        bool is_instance =
-            answer->value->kind == EVD_ANSWER_TEXT && evd_answer_is_element(answer->question, path, answer->path_count);
-        answer->path = path;
-        for (size_t step = 0; step < answer->path_count; step++) {
-            if (is_instance && step + 1 == answer->path_count) rename_instance(aligner, answer, candidate->label);
-            path[step].element = renamed(aligner, path[step].element);
+const struct evd_definition *evd_comparison_definition(const struct evd_comparison *comparison,
+                                                       struct evd_arena *arena) {
+    for (size_t i = 0; comparison->published != NULL && i < comparison->candidate_count; i++) {
+        const struct evd_candidate *candidate = &comparison->candidates[i];
+        for (size_t at = 0; at < candidate->count; at++) {
+            struct evd_answer answer = evd_candidate_answer(comparison, candidate, at, arena);
+            if (answer.value != &candidate->revisions[at]->value || removed_option(comparison, &answer).size_bytes > 0)
+                return comparison->published;
         }
     }
-    for (size_t i = 0; i < candidate->count; i++)
-        align_list(aligner, &answers[i]);
-    return answers;
-}
-
-/* The answers by candidate. */
-static struct evd_answer **align_all(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
-                                     struct evd_errors *errors) {
-    struct aligner aligner = {.comparison = comparison,
-                              .resolution = resolution,
-                              .arena = errors->arena,
-                              .uses = EVD_NEW_ARRAY(errors->arena, struct pair_use, resolution->pairs.count + 1)};
-    struct evd_answer **aligned = EVD_NEW_ARRAY(errors->arena, struct evd_answer *, comparison->candidate_count);
-    evd_uuid_map_init(&aligner.parents, errors->arena, comparison->candidates[0].count);
-    for (size_t i = 0; i < comparison->candidate_count; i++)
-        aligned[i] = align(&aligner, &comparison->candidates[i]);
-    for (size_t i = 0; i < resolution->pairs.count; i++) {
-        const evd_uuid *parent = evd_uuid_map_get(&aligner.parents, resolution->pairs.items[i].same_as);
-        if (parent == NULL || !evd_uuid_equal(*parent, aligner.uses[i].parent) || aligner.uses[i].collides)
-            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/pairs/%zu", i),
-                                  EVD_ERROR_INVALID_PAIR);
-    }
-    return aligned;
+    return comparison->pinned;
 }
 
 /* Comparing. */
@@ -172,7 +88,7 @@ static int by_order(const void *a, const void *b) {
 }
 
 static void label_candidates(struct evd_comparison *comparison, struct evd_errors *errors) {
-    struct evd_answer **aligned = align_all(comparison, &no_resolution, errors);
+    struct evd_answer **aligned = evd_align(comparison, &no_resolution, errors);
     struct evd_candidate *candidates = comparison->candidates;
     for (size_t i = 0; i < comparison->candidate_count; i++)
         candidates[i].order = content_hash(comparison->task, aligned[i], candidates[i].count);
@@ -185,7 +101,7 @@ static void label_candidates(struct evd_comparison *comparison, struct evd_error
 
 static int by_position(const void *a, const void *b) {
     const struct evd_compared *left = a, *right = b;
-    int order = outermost_first(left->first, right->first);
+    int order = evd_answer_outermost_first(left->first, right->first);
     return order != 0 ? order : (left->question > right->question) - (left->question < right->question);
 }
 
@@ -212,8 +128,8 @@ void evd_compare(struct evd_comparison *comparison, const struct evd_resolution 
     comparison->row_count = 0;
     if (comparison->candidate_count == 0) return;
     label_candidates(comparison, errors);
-    struct evd_answer **aligned = align_all(comparison, resolution == NULL ? &no_resolution : resolution, errors);
-    if (errors->total > earlier_errors) aligned = align_all(comparison, &no_resolution, errors);
+    struct evd_answer **aligned = evd_align(comparison, resolution == NULL ? &no_resolution : resolution, errors);
+    if (errors->total > earlier_errors) aligned = evd_align(comparison, &no_resolution, errors);
     for (size_t i = 0; i < comparison->candidate_count; i++)
         total += comparison->candidates[i].count;
     comparison->rows = EVD_NEW_ARRAY(errors->arena, struct evd_compared, total);
@@ -224,6 +140,8 @@ void evd_compare(struct evd_comparison *comparison, const struct evd_resolution 
     for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
         for (size_t i = 0; i < comparison->candidate_count; i++)
             row->agreed = row->agreed && row->answers[i] != NULL && same_value(row->first, row->answers[i]);
+    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
+        row->agreed = row->agreed && removed_option(comparison, row->first).size_bytes == 0;
     qsort(comparison->rows, comparison->row_count, sizeof *comparison->rows, by_position);
 }
 
@@ -265,8 +183,14 @@ static void check_saved(const struct evd_comparison *comparison, const struct ev
     (void)evd_pins_sort_changes(known, comparison->row_count);
     struct evd_pins pins =
         evd_pins_overlay((struct evd_pins){known, comparison->row_count}, given, count, errors->arena);
-    for (size_t i = 0; i < count; i++)
-        evd_answer_check(comparison->definition, &answers[i], pins, errors);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_text removed = removed_option(comparison, &answers[i]);
+        if (removed.size_bytes > 0 && comparison->definition != comparison->published)
+            evd_answer_note(&answers[i], evd_answer_pointer(&answers[i], errors->arena, "/value"),
+                            EVD_ERROR_OPTION_REMOVED, "options", no_text, removed, errors);
+        else
+            evd_answer_check(comparison->definition, &answers[i], pins, errors);
+    }
 }
 
 static void add_agreed(const struct evd_comparison *comparison, const struct evd_resolution *resolution,

@@ -26,7 +26,7 @@ static const struct evd_option_mapping *find(struct evd_option_mappings mappings
     return NULL;
 }
 
-static bool offers(const struct evd_question *question, struct evd_text option) {
+bool evd_question_offers(const struct evd_question *question, struct evd_text option) {
     for (size_t i = 0; i < question->options.count; i++)
         if (evd_text_equal(question->options.items[i].id, option)) return true;
     return false;
@@ -55,11 +55,11 @@ void evd_option_mappings_check(struct evd_option_mappings mappings, const struct
         else if (before->kind.value != after->kind.value || before->split || after->split ||
                  is_among(mapping->question, shared, shared_count))
             note(errors, i, "questionId", EVD_ERROR_NOT_MAPPABLE);
-        else if (!offers(before, mapping->from) || offers(after, mapping->from))
+        else if (!evd_question_offers(before, mapping->from) || evd_question_offers(after, mapping->from))
             note(errors, i, "from", EVD_ERROR_OPTION_NOT_REMOVED);
         else if (find(mappings, mapping->question, mapping->from) != mapping)
             note(errors, i, "from", EVD_ERROR_DUPLICATE_ID);
-        else if (!offers(after, mapping->to))
+        else if (!evd_question_offers(after, mapping->to))
             note(errors, i, "to", EVD_ERROR_UNKNOWN_OPTION);
     }
 }

@@ -92,12 +92,57 @@ bool evd_editor_claim_excludes(const struct evd_editor_claim *claim, evd_uuid pe
     return claim != NULL && claim->expires_at > now_ms && !evd_uuid_equal(claim->editor, person);
 }
 
-struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, evd_uuid form, evd_uuid person,
+static bool are_sessions_in(const struct evd_study *study, evd_uuid form) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        if (evd_uuid_equal(claim->scope, form) &&
+            evd_task_reviewer(study, form, claim->reviewer)->state.value != EVD_SESSION_COMPLETED)
+            return false;
+    }
+    return sessions_of(study, form)->ready && sessions_of(study, form)->saved_incomplete == 0;
+}
+
+struct evd_outcome evd_task_refuse_reviewer(const struct evd_study *study, const struct evd_form *form,
+                                            evd_uuid person) {
+    if (evd_task_reviewer(study, form->base.id, person)->version_seq == 0) return evd_ok();
+    if (!form->consensus)
+        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
+                           EVD_TEXT("A reviewer of a study cannot reconcile it. An administrator can allow that by "
+                                    "turning on consensus for the form."));
+    if (are_sessions_in(study, form->base.id)) return evd_ok();
+    return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
+                       EVD_TEXT("A reviewer of a study can reconcile it once all its reviewers have finished."));
+}
+
+bool evd_query_casts_doubt(const struct evd_gold_query *query, const struct evd_gold_snapshot *gold, evd_stamp stamp) {
+    bool was_raised = query->raised_stamp != 0 ? query->raised_stamp <= stamp : query->raised_at <= evd_stamp_ms(stamp);
+    if (!evd_uuid_equal(query->study, gold->study) || !was_raised) return false;
+    /* Closing a query is its last write. */
+    if (query->state.value == EVD_QUERY_OPEN || query->base.stamp > stamp) return true;
+    return query->state.value == EVD_QUERY_ACCEPTED && query->base.stamp > gold->base.stamp;
+}
+
+bool evd_notice_is_of_task(const struct evd_notice_content *notice) {
+    return notice->kind.value == EVD_NOTICE_ASSIGNED || notice->kind.value == EVD_NOTICE_ASSIGNMENT_EXPIRING ||
+           notice->kind.value == EVD_NOTICE_REVIEW_REQUESTED;
+}
+
+bool evd_task_notice_is_over(const struct evd_notice_content *notice, const struct evd_study *study,
+                             evd_uuid recipient) {
+    if (!evd_notice_is_of_task(notice) || study == NULL) return false;
+    const struct evd_gold_task *task = evd_task_find(study, notice->subject);
+    if (notice->kind.value == EVD_NOTICE_REVIEW_REQUESTED)
+        return task->review == NULL || !evd_uuid_equal(task->review->reviewer, recipient);
+    return task->assignment == NULL || !evd_uuid_equal(task->assignment->assignee, recipient);
+}
+
+struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, const struct evd_form *form, evd_uuid person,
                                           int64_t now_ms) {
-    const struct evd_gold_task *task = evd_task_find(study, form);
-    if (evd_task_reviewer(study, form, person)->version_seq > 0)
-        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY, EVD_TEXT("A reviewer of a study cannot reconcile it."));
-    if (!sessions_of(study, form)->ready)
+    const struct evd_gold_task *task = evd_task_find(study, form->base.id);
+    struct evd_outcome reviewer = evd_task_refuse_reviewer(study, form, person);
+    if (reviewer.code != EVD_OK) return reviewer;
+    if (!sessions_of(study, form->base.id)->ready)
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This study does not have enough completed sessions."));
     if (evd_assignment_is_live(task->assignment, now_ms) && !evd_uuid_equal(task->assignment->assignee, person))
         return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This task is assigned to another reconciler."));

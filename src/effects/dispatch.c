@@ -133,15 +133,15 @@ static void lease_read(struct evd_call *call) {
     const struct evd_membership *member;
     const struct evd_project *project;
     const struct evd_inbox_item *item;
-    const struct evd_notice_resolution *resolution;
+    struct evd_notice_subject subject;
     EVD_WANT(call, PERSON, intent->recipients.items[0], &person);
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(intent->project, intent->recipients.items[0]), &member);
     EVD_WANT(call, PROJECT, intent->project, &project);
     EVD_WANT(call, INBOX_ITEM, intent->base.id, &item);
-    EVD_WANT(call, NOTICE_RESOLUTION, intent->content->subject, &resolution);
+    evd_notice_subject_want(call, intent->content, &subject);
     evd_reader_fetch(call);
     if (person == NULL || project == NULL || !evd_authority_is_member(member)) return;
-    if (item == NULL || evd_uuid_is_nil(item->unread_by) || evd_notice_is_resolved(item->content, resolution)) return;
+    if (item == NULL || evd_uuid_is_nil(item->unread_by) || evd_notice_is_resolved(item, &subject)) return;
     mail->address = person->address;
     mail->project_name = project->name;
 }

@@ -1,8 +1,10 @@
 #include "evidenced/effects/notice.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 
 enum { DAY_MS = 86400000 };
@@ -128,4 +130,18 @@ void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *op
 void evd_notices_resolve(struct evd_call *call, evd_uuid subject) {
     struct evd_notice_resolution resolution = {.base.id = subject, .at = call->now_ms};
     if (is_first_use(call, subject)) EVD_INSERT_ONCE(call, notice_resolution, &resolution);
+}
+
+void evd_notice_subject_want(struct evd_call *call, const struct evd_notice_content *content,
+                             struct evd_notice_subject *subject) {
+    *subject = (struct evd_notice_subject){0};
+    if (evd_notice_is_of_task(content))
+        EVD_WANT(call, STUDY, content->study, &subject->study);
+    else
+        EVD_WANT(call, NOTICE_RESOLUTION, content->subject, &subject->resolution);
+}
+
+bool evd_notice_is_resolved(const struct evd_inbox_item *item, const struct evd_notice_subject *subject) {
+    return (subject->resolution != NULL && item->content->caused < subject->resolution->base.stamp) ||
+           evd_task_notice_is_over(item->content, subject->study, item->recipient);
 }

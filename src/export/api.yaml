@@ -2,6 +2,9 @@ queries:
   asOf: |
     Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+  formatVersion: |
+    1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+    `gold/state`. The default is 2.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
 
@@ -125,10 +128,22 @@ types:
     members: {path: "The enclosing elements, outermost first. An element's own path ends with itself."}
   export_record:
     description: One reviewer's completed answers for one study.
-    members: {answers: "In the order of the table's rows and columns.", reviewerName: "With `names`, if the reviewer has one."}
+    members: {answers: "In the order of the table's rows and columns.", reviewerName: "With `names`, if the reviewer has one.", goldState: In gold exports., consensus: "One of the study's reviewers reconciled this gold."}
+  gold_counts:
+    description: The studies in a gold export by state, and those left out. Not in format version 1.
+    members: {current: Sound gold., outdated: Gold whose candidates or options changed., queried: Gold with an open or accepted query., leftOut: Studies whose gold is not exported.}
+  gold_left_out:
+    description: Studies whose gold is left out, by the first reason that applies.
+    members:
+      gone: Removed, or merged into another study.
+      excluded: Excluded at a screening step before the form.
+      waiting: Pending or in conflict at such a step.
+      notRetrieved: Their full text was not retrieved.
+      retracted: Their gold was retracted.
+      split: Their gold drew on a study that was split off.
   export_manifest:
     description: The export manifest.
-    members: {studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}
+    members: {gold: For a gold export., studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}
   export_cut:
     description: The point in a project's history that an export shows.
     members:

@@ -187,6 +187,7 @@ void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, s
         evd_sha256_add(&archive->digest, page.bytes, page.size_bytes);
         file->size_bytes += (int64_t)page.size_bytes;
         file->records = stream->part.records;
+        file->gold = stream->part.gold;
         if (!has_more) file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
     }
     call->stream.more = has_more || archive->begun < archive->count;

@@ -51,7 +51,7 @@ static void cover(struct evd_cut_search *search, const struct evd_record *record
  * the Study, so the cut is the last change to any study or definition, and an unchanged project keeps its cut.
  */
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
-    static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles};
+    static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles, EVD_INDEX_stages};
     struct search_page *page = EVD_CALL_STATE(call, search_page);
     if (requested(call) != 0) return;
     struct evd_study_batch studies = evd_study_batch_read(call, search->after);
@@ -60,7 +60,7 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
         cover(&page->next, &studies.items[i]->base);
         page->next.after = (struct evd_study_cursor){studies.items[i]->added_at, studies.items[i]->base.id};
     }
-    for (size_t i = 0; !studies.has_more && i < sizeof heads / sizeof *heads; i++) {
+    for (size_t i = 0; !studies.has_more && i < sizeof heads / sizeof *heads - !search->covers_stages; i++) {
         const struct evd_record *const *records;
         for (size_t left = evd_export_scan_all(call, heads[i], &records); left > 0; left--)
             cover(&page->next, records[left - 1]);
@@ -103,19 +103,7 @@ struct evd_export_cut *evd_cut_describe(struct evd_call *call) {
 }
 
 const void *evd_cut_latest(struct evd_call *call, struct evd_scan scan, size_t seq_offset) {
-    struct evd_value seq = {.kind = EVD_VALUE_I64};
-    scan.descending = true;
-    for (scan.limit = 4;; scan.limit = EVD_LIMIT_PAGE_DEFAULT) {
-        const struct evd_record *const *records;
-        size_t count;
-        evd_reader_scan(call, &scan, &records, &count);
-        for (size_t i = 0; i < count; i++)
-            if (evd_cut_holds(call, records[i])) return records[i];
-        if (count < scan.limit) return NULL;
-        memcpy(&seq.i64, (const char *)records[count - 1] + seq_offset, sizeof seq.i64);
-        scan.after = &seq;
-        scan.after_id = records[count - 1]->id;
-    }
+    return evd_latest_at(call, scan, seq_offset, call->cut.stamp);
 }
 
 /* A missing first version counts as published, so that the export fails on it instead of leaving data out. */

@@ -8,6 +8,7 @@
 #define EVIDENCED_SRC_EXPORT_CUT_H
 
 #include "evidenced/export/views.h"
+#include "evidenced/workflow/history.h"
 #include "evidenced/workflow/view.h"
 
 extern const struct evd_parameter evd_parameter_as_of;
@@ -30,6 +31,7 @@ struct evd_study_batch evd_study_batch_read(struct evd_call *call, struct evd_st
 struct evd_cut_search {
     struct evd_study_cursor after;
     evd_stamp largest;
+    bool covers_stages; /* their settings decide which gold is exported */
 };
 
 /** Malformed if `asOf` is not a time. */

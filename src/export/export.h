@@ -23,7 +23,10 @@ struct evd_export_entry {
     struct evd_pins pins;
     const struct evd_annotation_revision **revisions; /* by pin */
     struct evd_dataset_session answers;
-    bool left_out; /* its study was removed, or a merge superseded it */
+    bool left_out; /* its study was removed, a merge superseded it, or it is gold that does not count */
+    const struct evd_gold_snapshot *gold;
+    struct evd_name gold_state; /* none in format version 1 */
+    int64_t *tally;             /* which of the part's gold counts it adds to; NULL: none */
 };
 
 /* What is carried from run to run, in the file's arena. */
@@ -82,9 +85,11 @@ void evd_export_pass(struct evd_export *export, struct evd_export_page *page);
 /** At the end of a run that wrote sessions: is there another? */
 bool evd_export_goes_on(struct evd_export *export, const struct evd_export_page *page);
 
-/** For an export of gold: fill page->heads, and each entry's version. Both read. */
+/** For an export of gold: fill page->heads; each entry's version and `left_out`; each entry's state. All read. */
 void evd_export_scan_gold(struct evd_call *call, struct evd_scan scan, struct evd_export_page *page);
-void evd_export_read_gold(struct evd_call *call, struct evd_export_page *page);
+void evd_export_read_gold(struct evd_call *call, const struct evd_export_part *part, struct evd_export_page *page);
+void evd_export_read_gold_states(struct evd_call *call, const struct evd_export_part *part,
+                                 struct evd_export_page *page);
 
 /** The id of the snapshot that was current at the cut, from a later one. Nil if there was none. Reads. */
 evd_uuid evd_export_gold_at_cut(struct evd_call *call, evd_uuid snapshot);

@@ -30,6 +30,17 @@ static void write_place(struct evd_sheet_writer *writer, const struct evd_export
     evd_sheet_text(writer, row->name);
 }
 
+static void end_header(struct evd_sheet_writer *writer, const struct evd_export *export) {
+    if (export->part->gold != NULL) evd_sheet_header(writer, "gold/state");
+    evd_sheet_end_row(writer);
+}
+
+static void end_row(struct evd_sheet_writer *writer, const struct evd_export *export,
+                    const struct evd_export_entry *entry) {
+    if (export->part->gold != NULL) evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, entry->gold_state));
+    evd_sheet_end_row(writer);
+}
+
 /* answers.csv */
 
 static void csv_head(const struct evd_export *export, struct evd_buffer *out) {
@@ -42,7 +53,7 @@ static void csv_head(const struct evd_export *export, struct evd_buffer *out) {
     }
     evd_sheet_text(&writer, EVD_TEXT("answers/notes"));
     if (export->part->is_gold) evd_sheet_text(&writer, EVD_TEXT("answers/origins"));
-    evd_sheet_end_row(&writer);
+    end_header(&writer, export);
 }
 
 static size_t csv_items(const struct evd_export_entry *entry) {
@@ -64,7 +75,7 @@ static void csv_item(const struct evd_export *export, const struct evd_export_en
     }
     evd_sheet_text(&writer, evd_dataset_notes(row, out->arena));
     if (export->part->is_gold) evd_sheet_text(&writer, evd_export_origins(row, out->arena));
-    evd_sheet_end_row(&writer);
+    end_row(&writer, export, entry);
 }
 
 const struct evd_export_format evd_export_csv = {
@@ -81,7 +92,7 @@ const struct evd_export_format evd_export_csv = {
 static void series_head(const struct evd_export *export, struct evd_buffer *out) {
     struct evd_sheet_writer writer = write_fixed_names(export, out);
     evd_sheet_header(&writer, "series/question,series/time,series/average,series/error");
-    evd_sheet_end_row(&writer);
+    end_header(&writer, export);
 }
 
 static const struct evd_answer_points *points_of(const struct evd_dataset_answer *answer) {
@@ -117,7 +128,7 @@ static void series_item(const struct evd_export *export, const struct evd_export
     evd_sheet_number(&writer, point->time);
     evd_sheet_number(&writer, point->average);
     evd_sheet_number(&writer, point->error);
-    evd_sheet_end_row(&writer);
+    end_row(&writer, export, entry);
 }
 
 const struct evd_export_format evd_export_series = {
@@ -135,7 +146,7 @@ static void long_head(const struct evd_export *export, struct evd_buffer *out) {
     struct evd_sheet_writer writer = write_fixed_names(export, out);
     evd_sheet_header(&writer, "answer/question,answer/option,answer/value,answer/notes,answer/revisionId");
     if (export->part->is_gold) evd_sheet_header(&writer, "answer/origin");
-    evd_sheet_end_row(&writer);
+    end_header(&writer, export);
 }
 
 static size_t long_items(const struct evd_export_entry *entry) {
@@ -155,7 +166,7 @@ static void long_item(const struct evd_export *export, const struct evd_export_e
     evd_sheet_text(&writer, revision->notes);
     evd_sheet_id(&writer, revision->base.id);
     if (export->part->is_gold) evd_sheet_text(&writer, evd_name_text(&evd_names_gold_origin, revision->origin));
-    evd_sheet_end_row(&writer);
+    end_row(&writer, export, entry);
 }
 
 const struct evd_export_format evd_export_long = {

@@ -191,7 +191,8 @@ static void show(struct evd_call *call, const struct evd_export *export, struct 
         .studies = summary->studies,
         .reviewers = (int64_t)summary->reviewer_count,
         .sessions = summary->sessions,
-        .answers = summary->answers};
+        .answers = summary->answers,
+        .gold = export->part->gold};
     show_files(export, evd_call_arena(call), &manifest);
     show_versions(export, evd_call_arena(call), &manifest);
     show_columns(export, evd_call_arena(call), &manifest);

@@ -1,5 +1,4 @@
 #include "evidenced/domain/answer.h"
-#include "evidenced/domain/session.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
 #include "export/export.h"
@@ -21,13 +20,17 @@ static void read_first(struct evd_call *call, evd_uuid form) {
     if (page->form != NULL) want_version(call, form, page->form->published_seq);
 }
 
-static struct evd_export *begin(struct evd_export_stream *stream, const struct evd_form *form) {
+static struct evd_export *begin(struct evd_call *call, struct evd_export_stream *stream, const struct evd_form *form) {
     struct evd_export *export = stream->part.sessions = EVD_NEW(&stream->part_arena, struct evd_export);
     evd_dataset_init(&export->dataset, &stream->part_arena);
     export->form_name = evd_text_copy(&stream->part_arena, form->name);
     export->published_seq = export->unread_seq = form->published_seq;
     export->part = &stream->part;
     export->sheet = &stream->sheet;
+    if (stream->part.is_gold && !evd_export_is_format_1(call)) {
+        stream->part.gold = EVD_NEW(call->arena, struct evd_gold_counts);
+        stream->part.gold->left_out = EVD_NEW(call->arena, struct evd_gold_left_out);
+    }
     return export;
 }
 
@@ -36,7 +39,7 @@ static struct evd_outcome refuse_columns(struct evd_call *call, struct evd_expor
     struct evd_export *export = stream->part.sessions;
     if (export == NULL && page->form == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (page->corrupt) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    if (export == NULL) export = begin(stream, page->form);
+    if (export == NULL) export = begin(call, stream, page->form);
     if (page->version != NULL && !evd_cut_holds(call, &page->version->base)) {
         export->published_seq = export->unread_seq - 1;
         return evd_ok();
@@ -63,27 +66,19 @@ bool evd_export_take_columns(struct evd_call *call, struct evd_export *export, b
 /* False unless the session was completed at the cut. */
 static bool version_at_cut(struct evd_call *call, const struct evd_export *export, const struct evd_form_session *head,
                            evd_uuid *version_id) {
-    *version_id = head->current_version;
-    if (evd_cut_holds(call, &head->base)) return head->state.value == EVD_SESSION_COMPLETED;
     if (export->part->is_gold) {
-        *version_id = evd_export_gold_at_cut(call, head->current_version);
+        *version_id = evd_cut_holds(call, &head->base) ? head->current_version
+                                                       : evd_export_gold_at_cut(call, head->current_version);
         return !evd_uuid_is_nil(*version_id);
     }
-    struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = head->base.id};
-    struct evd_scan scan = {.index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1};
-    const struct evd_form_session_version *version =
-        evd_cut_latest(call, scan, offsetof(struct evd_form_session_version, seq));
-    if (version == NULL) return false;
-    *version_id = version->base.id;
-    return evd_session_state_after((enum evd_version_kind)version->kind.value) == EVD_SESSION_COMPLETED;
+    struct evd_session_at session = evd_session_at(call, head, call->cut.stamp);
+    *version_id = session.version;
+    return session.is_completed;
 }
 
 /* Moves the entry to the study it counted for at the cut. False if there was none. */
 static bool follow_merges(struct evd_call *call, const struct evd_export *export, struct evd_export_entry *entry) {
     if (!evd_study_exists(entry->study)) return false;
-    if (export->part->is_gold)
-        return evd_study_is_listed_at(call, entry->study, call->cut.stamp) &&
-               !evd_gold_is_split_at(call, entry->study, entry->version_id, call->cut.stamp);
     entry->study =
         evd_session_owner_at(call, entry->study, export->part->form, entry->version->author, call->cut.stamp);
     return entry->study != NULL;
@@ -128,7 +123,7 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
         page->corrupt = entry->study == NULL || entry->version == NULL || entry->version->pin_count < 0 ||
                         entry->version->pin_count > EVD_LIMIT_PINS;
         if (page->corrupt) return;
-        entry->left_out = !follow_merges(call, export, entry);
+        if (!export->part->is_gold) entry->left_out = !follow_merges(call, export, entry);
         if (entry->left_out) continue;
         pins += entry->version->pin_count;
         if (i == 0 || pins <= EVD_LIMIT_EXPORT_PINS) continue;
@@ -163,7 +158,7 @@ static void read_sessions(struct evd_call *call, const struct evd_export *export
         EVD_WANT(call, STUDY, page->entries[i].study_id, &page->entries[i].study);
     }
     evd_reader_fetch(call);
-    if (export->part->is_gold) evd_export_read_gold(call, page);
+    if (export->part->is_gold) evd_export_read_gold(call, export->part, page);
     cut_to_pins(call, export, page);
     if (page->corrupt) return;
     for (size_t i = 0; i < page->count; i++)
@@ -173,6 +168,7 @@ static void read_sessions(struct evd_call *call, const struct evd_export *export
     evd_reader_fetch(call);
     want_revisions(call, page);
     evd_reader_fetch(call);
+    if (export->part->gold != NULL && !page->corrupt) evd_export_read_gold_states(call, export->part, page);
 }
 
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -234,6 +230,7 @@ static void go_behind(struct evd_export *export, evd_uuid study, evd_uuid form, 
 
 void evd_export_pass(struct evd_export *export, struct evd_export_page *page) {
     const struct evd_export_entry *entry = &page->entries[page->written++];
+    if (entry->tally != NULL) ++*entry->tally;
     go_behind(export, entry->study_id, entry->version->form, entry->session_id);
     export->open.version = evd_uuid_nil();
     export->open.item = 0;

@@ -18,7 +18,7 @@
 #define FORM(file) "forms/{form}/exports/" file
 #define TEXT       &evd_parameter_spreadsheet, &evd_parameter_bom
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
-#define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names
+#define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
 #define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
 
@@ -41,4 +41,4 @@ EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions, CSV(STU
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES));
 EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",
-       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names));
+       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_format_version));

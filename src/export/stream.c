@@ -3,6 +3,13 @@
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
 
+const struct evd_parameter evd_parameter_format_version = {
+    .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 2};
+
+bool evd_export_is_format_1(const struct evd_call *call) {
+    return evd_call_argument(call, &evd_parameter_format_version).number == 1;
+}
+
 static void release_arena(void *arena) {
     evd_arena_done(arena);
 }
@@ -15,6 +22,8 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
                                  .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
                                  .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
                                  .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
+    stream->search.covers_stages =
+        (stream->part.is_gold || source == &evd_source_archive) && !evd_export_is_format_1(call);
     evd_sheet_init(&stream->sheet, call);
     evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_defer(call->arena, release_arena, &stream->part_arena);

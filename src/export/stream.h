@@ -28,6 +28,7 @@ struct evd_export_part {
     bool is_gold, has_names, has_metadata;
     bool has_header;
     int64_t records;
+    struct evd_gold_counts *gold; /* in the call's arena; NULL unless the file is gold with states */
     struct evd_study_cursor after;
     struct evd_export *sessions;
 };
@@ -41,7 +42,11 @@ struct evd_export_stream {
     struct evd_export_archive *archive;
 };
 
-extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only;
+extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
+    evd_parameter_format_version;
+
+/** Did the request ask for the rows and columns of format version 1? */
+bool evd_export_is_format_1(const struct evd_call *call);
 
 extern const struct evd_export_source evd_source_answers, evd_source_answers_long, evd_source_answers_ndjson,
     evd_source_series, evd_source_columns, evd_source_form_manifest, evd_source_references, evd_source_references_ris,

@@ -96,6 +96,13 @@ static struct evd_sha256 digest_of(struct evd_call *call) {
     return digest_in_steps(call, parts, count + 1);
 }
 
+bool evd_command_body_is_optional(const struct evd_command *command) {
+    if (command->request == NULL || command->references) return false;
+    for (size_t i = 0; i < command->request->field_count; i++)
+        if (command->request->fields[i].need != EVD_OPTIONAL) return false;
+    return true;
+}
+
 static struct evd_outcome parse(struct evd_call *call) {
     const struct evd_command *command = call->command;
     struct evd_json_fault fault = {{0}, {0}};
@@ -104,7 +111,9 @@ static struct evd_outcome parse(struct evd_call *call) {
     if (command->commit == EVD_COMMIT_OPERATION)
         call->made = evd_operation_id(call->ids.project, call->caller, call->command_id);
     if (command->request != NULL && !command->references && command->path != NULL) {
-        const struct json_t *json = evd_json_parse(call->body, &call->attempt_arena, &fault);
+        bool is_default = call->body.size_bytes == 0 && evd_command_body_is_optional(command);
+        const struct json_t *json =
+            evd_json_parse(is_default ? EVD_TEXT("{}") : call->body, &call->attempt_arena, &fault);
         if (json == NULL) return malformed(call, &fault);
         call->request = evd_arena_alloc(call->arena, command->request->size_bytes);
         if (!evd_json_read(command->request, json, call->arena, call->request, &fault)) return malformed(call, &fault);

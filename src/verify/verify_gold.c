@@ -1,6 +1,8 @@
 /* Tasks and current gold: everything they name exists, and answers said to be agreed equal their inputs. */
 #include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/history.h"
 #include "evidenced/workflow/tasks.h"
 #include "verify/verify.h"
 
@@ -18,6 +20,8 @@ static void gold_read(struct evd_call *call, struct evd_verification *verificati
     struct gold_records *found = page->extra = EVD_NEW(evd_call_arena(call), struct gold_records);
     if (page->count == 0) return;
     const struct evd_gold_head *head = page->records[0];
+    const struct evd_form *form;
+    EVD_WANT(call, FORM, head->form, &form);
     EVD_WANT(call, STUDY, head->study, &found->study);
     EVD_WANT(call, GOLD_SNAPSHOT, head->snapshot, &found->snapshot);
     EVD_WANT(call, PIN_MAP, head->snapshot, &found->answers.map);
@@ -26,14 +30,23 @@ static void gold_read(struct evd_call *call, struct evd_verification *verificati
     EVD_WANT(call, GOLD_SNAPSHOT, found->snapshot->previous, &found->previous);
     EVD_WANT(call, RECONCILIATION_VERSION, found->snapshot->saved, &found->saved);
     evd_answers_read(call, &found->answers);
-    found->has_inputs = found->snapshot->inputs.count > 0 &&
-                        evd_candidates_read(call, found->snapshot->inputs, &found->comparison).code == EVD_OK;
+    if (found->snapshot->inputs.count == 0) return;
+    found->comparison = (struct evd_comparison){.history = evd_form_history_read(call, form),
+                                                .mapped_seq = found->snapshot->mapped_seq,
+                                                .has_legacy_pairing = found->snapshot->mapped_seq == 0};
+    if (evd_candidates_read(call, found->snapshot->inputs, &found->comparison).code != EVD_OK) return;
+    evd_reader_want_definition(call, evd_form_version_id(call->ids.project, head->form, found->snapshot->form_version),
+                               &found->comparison.definition);
+    evd_reader_fetch(call);
+    found->has_inputs = found->comparison.definition != NULL;
 }
 
 static bool follows_from_inputs(struct gold_records *found, struct evd_arena *arena) {
     const struct evd_resolution *resolution = found->saved == NULL ? NULL : found->saved->resolution;
     struct evd_pins pins = found->answers.pins;
     struct evd_errors errors;
+    if (found->snapshot->retraction.size_bytes > 0)
+        return found->answers.map != NULL && pins.count == 0 && found->snapshot->pin_count == 0;
     if (!found->has_inputs || found->answers.map == NULL || !evd_answers_are_whole(&found->answers)) return false;
     evd_errors_init(&errors, arena);
     evd_compare(&found->comparison, resolution, &errors);
@@ -55,7 +68,7 @@ static bool follows_from_inputs(struct gold_records *found, struct evd_arena *ar
 static void check_head(struct evd_call *call, const struct evd_gold_head *head, struct gold_records *found) {
     if (evd_verify_there(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, found->study))
         (void)evd_verify_same(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, head->snapshot,
-                              evd_task_find(found->study, head->form)->gold);
+                              evd_task_latest_snapshot(evd_task_find(found->study, head->form)));
     if (!evd_verify_there(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot, found->snapshot)) return;
     (void)evd_verify_number(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot,
                             found->previous == NULL ? 1 : found->previous->seq + 1, found->snapshot->seq);
@@ -103,7 +116,7 @@ static size_t want_task(struct evd_call *call, const struct evd_study *study, ev
     const struct evd_task_entry *entry = evd_task_entry_of(study, form, evd_call_arena(call));
     evd_uuid id = evd_task_id(study->base.id, form);
     if (entry != NULL && (backfilled || task->generation > 0)) want(call, EVD_IN_TASK_ENTRY, id)->derived = entry;
-    if (!evd_uuid_is_nil(task->gold)) (void)want(call, EVD_IN_GOLD_HEAD, id);
+    if (!evd_uuid_is_nil(evd_task_latest_snapshot(task))) (void)want(call, EVD_IN_GOLD_HEAD, id);
     for (size_t i = 0; i < task->inputs.count; i++)
         (void)want(call, EVD_IN_FORM_SESSION_VERSION, task->inputs.items[i]);
     for (size_t i = 0; i < task->queries.count; i++)

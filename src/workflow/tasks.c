@@ -7,6 +7,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/writes.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/history.h"
 
 static void notice_changes(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
     const struct evd_gold_task *task = evd_task_find(update->study, form);
@@ -61,6 +62,19 @@ struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_st
     return inputs;
 }
 
+struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form) {
+    struct evd_comparison comparison = {.history = evd_form_history_read(call, form),
+                                        .mapped_seq = form->published_seq};
+    const struct evd_form_version *published;
+    if (form->published_seq <= 1) return comparison;
+    /* Not borrowed from the reader, which lends an attempt only a few definitions. */
+    EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->base.id, form->published_seq),
+             &published);
+    evd_reader_fetch(call);
+    if (published != NULL) comparison.published = evd_definition_compile(published, evd_call_arena(call));
+    return comparison;
+}
+
 struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,
                                        struct evd_comparison *comparison) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -82,19 +96,23 @@ struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids i
         EVD_WANT(call, PIN_MAP, inputs.items[i], &answers[i].map);
     }
     if (newest == NULL) return evd_ok();
-    if (comparison->definition == NULL ||
-        !evd_uuid_equal(evd_definition_version(comparison->definition)->base.id, newest->form_version))
-        evd_reader_want_definition(call, newest->form_version, &comparison->definition);
+    if (comparison->pinned == NULL ||
+        !evd_uuid_equal(evd_definition_version(comparison->pinned)->base.id, newest->form_version))
+        evd_reader_want_definition(call, newest->form_version, &comparison->pinned);
     evd_reader_fetch(call);
-    if (comparison->definition == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    if (comparison->pinned == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     comparison->task = evd_task_id(newest->study, newest->form);
     comparison->candidates = EVD_NEW_ARRAY(arena, struct evd_candidate, inputs.count);
     for (size_t i = 0; i < inputs.count; i++) {
         evd_answers_read(call, &answers[i]);
         if (answers[i].map == NULL || !evd_answers_are_whole(&answers[i])) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-        comparison->candidates[comparison->candidate_count++] = (struct evd_candidate){
-            .author = versions[i]->author, .revisions = answers[i].revisions, .count = answers[i].pins.count};
+        comparison->candidates[comparison->candidate_count++] =
+            (struct evd_candidate){.author = versions[i]->author,
+                                   .form_version_seq = versions[i]->form_version_seq,
+                                   .revisions = answers[i].revisions,
+                                   .count = answers[i].pins.count};
     }
+    comparison->definition = evd_comparison_definition(comparison, arena);
     return evd_outcome_of(evd_definition_is_renderable(comparison->definition) ? EVD_OK
                                                                                : EVD_FORM_VERSION_NOT_RENDERABLE);
 }

@@ -1,17 +1,18 @@
 /*
  * The blinded comparison of reviewers' answers, and the gold answers that follow from it. Pure.
  *
- * Candidates are ordered by a hash of their answers. A unit instance's id is replaced by one derived from its parent
- * and its name, ignoring ASCII case and outer spaces. That hides the reviewer's ids and lines up equally named
- * instances.
+ * Candidates are ordered by a hash of their answers. Unit instances are lined up by name, then by what they refer to,
+ * then by their answers, under derived ids that hide the reviewers' own.
  */
 #ifndef EVIDENCED_DOMAIN_COMPARISON_H
 #define EVIDENCED_DOMAIN_COMPARISON_H
 
 #include "evidenced/domain/answer.h"
+#include "evidenced/domain/form_history.h"
 
 struct evd_candidate {
     evd_uuid author;
+    int64_t form_version_seq;
     const struct evd_annotation_revision **revisions;
     size_t count;
     evd_uuid order;        /* set by evd_compare */
@@ -24,12 +25,17 @@ struct evd_compared {
     const struct evd_question *question;
     const struct evd_answer *first;
     const struct evd_answer **answers; /* by candidate; NULL: not answered */
-    bool agreed;                       /* all gave the same value; notes may differ */
+    bool agreed;                       /* all gave the same value, and gold may take it; notes may differ */
 };
 
 struct evd_comparison {
-    evd_uuid task; /* salts the derived ids and the order */
-    const struct evd_definition *definition;
+    evd_uuid task;                           /* salts the derived ids and the order */
+    const struct evd_definition *definition; /* that rows and gold follow */
+    const struct evd_definition *pinned;     /* the newest among the candidates */
+    const struct evd_definition *published;  /* gold may take only its options; NULL: those of `definition` */
+    struct evd_form_history history;
+    int64_t mapped_seq;      /* options are mapped up to this form version */
+    bool has_legacy_pairing; /* for gold of 0.2.0: only ASCII case is ignored, and namesakes pair by id */
     struct evd_candidate *candidates;
     size_t candidate_count;
     /* Set by evd_compare. */
@@ -37,9 +43,18 @@ struct evd_comparison {
     size_t row_count;
 };
 
+/** One of the candidate's answers, with its options mapped. */
+struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
+                                       size_t at, struct evd_arena *arena);
+
+/** The pinned definition, or the published one if a candidate chose an option that was since mapped or removed. */
+const struct evd_definition *evd_comparison_definition(const struct evd_comparison *comparison,
+                                                       struct evd_arena *arena);
+
 /**
  * Sort and label the candidates, and fill in the rows. Answers to questions that the definition lacks are left out.
- * Invalid pairs of `resolution` (may be NULL) are noted in `errors`, and then none is applied. Uses the errors' arena.
+ * Invalid pairings of `resolution` (may be NULL) are noted in `errors`, and then none is applied. Uses the errors'
+ * arena.
  */
 void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution, struct evd_errors *errors);
 

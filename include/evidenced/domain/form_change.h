@@ -23,6 +23,8 @@ void evd_option_mappings_check(struct evd_option_mappings mappings, const struct
                                const struct evd_definition *next, const struct evd_shared_question *shared,
                                size_t shared_count, struct evd_errors *errors);
 
+bool evd_question_offers(const struct evd_question *question, struct evd_text option);
+
 /** Is there a mapping for this question? */
 bool evd_option_mappings_cover(struct evd_option_mappings mappings, struct evd_text question);
 

@@ -33,9 +33,31 @@ bool evd_task_admits(const struct evd_study *study, evd_uuid form, evd_uuid revi
 /** Reconcilers, administrators and query reviewers may read gold; a reviewer may once their session is completed. */
 bool evd_gold_is_visible(const struct evd_study *study, evd_uuid form, const struct evd_membership *membership);
 
+/** The snapshot that the next one replaces: the gold, or its retraction. Nil if there never was gold. */
+static inline evd_uuid evd_task_latest_snapshot(const struct evd_gold_task *task) {
+    return evd_uuid_is_nil(task->gold) ? task->retraction : task->gold;
+}
+
+/**
+ * Refused (reviewedTheStudy) for one of the study's reviewers, unless the form allows consensus and every session is
+ * in: none is saved but incomplete, and nobody holds a claim to begin one.
+ */
+struct evd_outcome evd_task_refuse_reviewer(const struct evd_study *study, const struct evd_form *form,
+                                            evd_uuid person);
+
 /** May `person` take the task? Refused (reviewedTheStudy, admission, notAssigned) or TaskHeld if not. */
-struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, evd_uuid form, evd_uuid person,
+struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, const struct evd_form *form, evd_uuid person,
                                           int64_t now_ms);
+
+/** Is the query about this gold's study, and at the stamp either open, or accepted since the gold was published? */
+bool evd_query_casts_doubt(const struct evd_gold_query *query, const struct evd_gold_snapshot *gold, evd_stamp stamp);
+
+/** Does the notice ask its recipient to work on a task? */
+bool evd_notice_is_of_task(const struct evd_notice_content *notice);
+
+/** Is such a notice's assignment or requested review over? `study` is the notice's, and may be NULL. */
+bool evd_task_notice_is_over(const struct evd_notice_content *notice, const struct evd_study *study,
+                             evd_uuid recipient);
 
 /** Has the assignment (may be NULL) started, or time left? */
 bool evd_assignment_is_live(const struct evd_assignment *assignment, int64_t now_ms);

@@ -42,10 +42,16 @@ evd_uuid evd_inbox_item_id(const struct evd_notice_content *content, evd_uuid re
 /** Insert the recipient's item unless it exists. */
 void evd_inbox_item_write(struct evd_call *call, struct evd_notice_content *content, evd_uuid recipient);
 
-/** `resolution` is the subject's, or NULL. */
-static inline bool evd_notice_is_resolved(const struct evd_notice_content *content,
-                                          const struct evd_notice_resolution *resolution) {
-    return resolution != NULL && content->caused < resolution->base.stamp;
-}
+/* What tells whether a notice still needs action. A task is assigned again and again, so its study decides. */
+struct evd_notice_subject {
+    const struct evd_notice_resolution *resolution;
+    const struct evd_study *study;
+};
+
+/** For a read step: name the record for the next fetch. `subject` must stay valid until then. */
+void evd_notice_subject_want(struct evd_call *call, const struct evd_notice_content *content,
+                             struct evd_notice_subject *subject);
+
+bool evd_notice_is_resolved(const struct evd_inbox_item *item, const struct evd_notice_subject *subject);
 
 #endif

@@ -101,6 +101,9 @@ size_t evd_lane_of_study(const struct evd_call *call, evd_uuid ret_studies[EVD_C
 /** Does it carry a command id and leave its receipt in the ledger? */
 bool evd_command_is_ledgered(const struct evd_command *command);
 
+/** Has its JSON request no required member? An empty body then means `{}`. */
+bool evd_command_body_is_optional(const struct evd_command *command);
+
 /** Is `code` one of the command's own outcomes, or one that any call of its kind may have? True for EVD_OK. */
 bool evd_command_may_return(const struct evd_command *command, enum evd_outcome_code code);
 

@@ -16,9 +16,12 @@ void evd_tasks_update(struct evd_call *call, const struct evd_study_update *upda
 /** The current versions of the qualifying sessions, sorted. */
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
 
+/** A comparison for new gold: under the form's mappings, and the options of its published version. */
+struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form);
+
 /**
- * Read these session versions as candidates, with the newest form version among them; evd_compare comes next.
- * `comparison` is zeroed, or was used for another study in this attempt.
+ * Read these session versions as candidates, with the definition to compare them under; evd_compare comes next.
+ * `comparison` is zeroed, comes from evd_comparison_read, or was used for another study in this attempt.
  * Returns EVD_OK, SizeLimitExceeded, FormVersionNotRenderable or StoreCorrupt.
  */
 struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,

@@ -16,7 +16,7 @@ struct inbox {
     struct evd_page_scan page;
     const struct evd_inbox_item *const *unread;
     size_t unread_count;
-    const struct evd_notice_resolution *of_page[EVD_LIMIT_PAGE], *of_unread[EVD_LIMIT_PAGE];
+    struct evd_notice_subject of_page[EVD_LIMIT_PAGE], of_unread[EVD_LIMIT_PAGE];
 };
 
 static const struct evd_inbox_item *item_at(const struct inbox *state, size_t at) {
@@ -36,9 +36,9 @@ static void inbox_read(struct evd_call *call) {
     evd_list_read(call, list_of(call), &state->caller, 0, &state->page);
     evd_reader_scan(call, &scan, &state->unread, &state->unread_count);
     for (size_t i = 0; i < state->page.count; i++)
-        EVD_WANT(call, NOTICE_RESOLUTION, item_at(state, i)->content->subject, &state->of_page[i]);
+        evd_notice_subject_want(call, item_at(state, i)->content, &state->of_page[i]);
     for (size_t i = 0; i < state->unread_count; i++)
-        EVD_WANT(call, NOTICE_RESOLUTION, state->unread[i]->content->subject, &state->of_unread[i]);
+        evd_notice_subject_want(call, state->unread[i]->content, &state->of_unread[i]);
 }
 
 static void inbox_derive(struct evd_call *call) {
@@ -47,7 +47,7 @@ static void inbox_derive(struct evd_call *call) {
         .items = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_notice_view, state->page.count), state->page.count},
         .next = evd_list_next(call, list_of(call), &state->page)};
     for (size_t i = 0; i < state->unread_count; i++)
-        view.unread += !evd_notice_is_resolved(state->unread[i]->content, state->of_unread[i]);
+        view.unread += !evd_notice_is_resolved(state->unread[i], &state->of_unread[i]);
     for (size_t i = 0; i < state->page.count; i++) {
         const struct evd_inbox_item *item = item_at(state, i);
         view.items.items[i] =
@@ -59,7 +59,7 @@ static void inbox_derive(struct evd_call *call) {
                                      .study = item->content->study,
                                      .at = item->at,
                                      .is_read = evd_uuid_is_nil(item->unread_by),
-                                     .resolved = evd_notice_is_resolved(item->content, state->of_page[i])};
+                                     .resolved = evd_notice_is_resolved(item, &state->of_page[i])};
     }
     evd_call_receipt(call, &evd_type_inbox_page, &view);
 }

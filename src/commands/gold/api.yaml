@@ -17,7 +17,7 @@ operations:
     tag: Reconciliation
     summary: List a form's open tasks
     description: |
-      In the order in which NextTask offers them.
+      In the order in which NextTask offers them. Tasks of studies that have left the form's stages are not listed, so a page can be short.
     response: {items: [{studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}], next: null}
   ListOwnTasks:
     tag: Reconciliation
@@ -93,6 +93,21 @@ operations:
     description: |
       For administrators, reconcilers, query reviewers, and reviewers who have completed this form on this study.
     response: {goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, previousId: null, formVersion: 1, publishedBy: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, publishedAt: "2026-03-01T09:10:00.000Z", completedAnyway: false, outdated: false, openQueries: 0, answers: [{question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}]}
+  RetractGold:
+    tag: Reconciliation
+    summary: Retract a study's gold
+    description: |
+      Takes the gold out of exports, closes its queries and reopens the task. Exports as of an earlier time keep it. Bulk
+      approval does not publish it again. A reconciler who reviewed the study may retract only if they may reconcile it.
+    request: {baseGold: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reason: Extracted from the wrong paper.}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 3, goldId: null, retractionId: 9e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: null, openQueries: 0, reviewRequested: false}}
+  SetFormConsensus:
+    tag: Reconciliation
+    summary: Let reviewers reconcile their own studies
+    description: |
+      Takes effect at once, without a publication. Gold that was already published stays.
+    request: {consensus: true}
+    response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, version: 4}
   RequestReview:
     tag: Reconciliation
     summary: Request a review
@@ -117,7 +132,7 @@ operations:
     tag: Reconciliation
     summary: List a form's queries
     description: |
-      Oldest first. Those who cannot resolve queries see their own.
+      Oldest first. Those who cannot resolve queries see their own. Open queries of studies that have left the form's stages are not listed.
     response: {items: [{id: 5e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, target: {question: participants, value: 120, revision: 4e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, origin: reconciled}, state: open, message: Table 2 says 118., generation: 0}], next: null}
   ClaimQuery:
     tag: Reconciliation
@@ -138,6 +153,7 @@ members:
   approval: What a bulk approval did; in a dry run, what it would do.
   assigneeId: The reconciler for whom the task is reserved.
   candidate: A candidate's label in the comparison, such as `A`.
+  consensus: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
   goldId: The gold snapshot.
   inputEtag: Identifies the candidates that the comparison shows.
   openQueries: The number of open queries.
@@ -147,6 +163,7 @@ members:
 enums:
   task_state: "`waiting`: too few qualifying sessions. `open`: needs a reconciler. `reconciled`: gold is up to date."
   gold_origin: "`singleReviewer`: the only candidate's value. `unanimous`: every candidate's value. `reconciled`: the reconciler's choice."
+  gold_state: "`current`: gold is sound. `outdated`: its candidates have changed, or it has an option that was since mapped. `queried`: a query is open, or was accepted and awaits a correction."
   query_state: "`accepted` and `rejected` are set by ResolveQuery. `addressed`: newer gold changed or removed the value."
 
 types:
@@ -166,12 +183,24 @@ types:
       instance: "Its id in the comparison."
       sameAs: "The id of another candidate's instance."
       candidate: "Only for this candidate; the default is all."
+  unpairing:
+    description: Takes one candidate's instance out of those that it was lined up with.
+    members:
+      instance: "Its id in the comparison."
+  retract_gold_request:
+    description: Retracts gold.
+    members:
+      baseGold: "The task's `goldId`."
+      reason: "Why. It is recorded."
+  form_consensus_request:
+    description: Turns consensus on or off.
   resolution:
     description: Decisions laid over the agreed answers.
     members:
       answers: "Chosen values. Set `baseRevision` to null."
       withdrawn: "Answers to leave out, with everything below them."
       pairs: "Instances that the reviewers named differently."
+      unpaired: "Instances that share a name but are not the same. They get new ids, which `pairs` may name."
   approval_counts:
     description: The open tasks that a bulk approval examined.
     members:
@@ -186,6 +215,7 @@ types:
       claim: "Who is editing it."
       assignment: "Whom it is reserved for."
       versionId: "The last Save or Complete."
+      retractionId: "The snapshot that retracted the gold, until gold is published again."
       reviewRequested: "A requested review is outstanding."
   task_page:
     description: A page of tasks.
@@ -226,7 +256,10 @@ types:
       publishedBy: "Who completed or approved it."
       publishedAt: "When."
       completedAnyway: "Its candidates had already changed."
-      outdated: "It was replaced, or the task has reopened."
+      outdated: "It was replaced, has an option that was since mapped, or the task has reopened."
+      state: "As in exports. A snapshot that was replaced is `outdated`."
+      consensus: "One of the study's reviewers reconciled it."
+      retractionReason: "Set if this snapshot is a retraction, which has no answers."
       answers: "All accepted answers."
   query_view:
     description: A query on a gold answer.

@@ -10,18 +10,18 @@ struct batch {
     struct evd_task_reads reads[BATCH];
     struct evd_gold_publication *publications[BATCH]; /* NULL: not approved */
     struct evd_comparison comparison;                 /* of the latest study */
-    size_t answers, differing;
+    size_t answers, differing, dormant;
     struct evd_outcome outcome;
 };
 
-/* Approval never overrides a reconciler's work or an accepted query. */
+/* Approval never overrides a reconciler's work, an accepted query or a retraction. */
 static bool is_unattended(const struct evd_call *call, const struct evd_task_reads *read) {
     const struct evd_gold_task *task = read->task;
     return read->outcome.code == EVD_OK && read->study->bulk_lock == NULL &&
            evd_task_state_of(read->study, task->form) == EVD_TASK_OPEN &&
            !evd_editor_claim_excludes(task->claim, evd_uuid_nil(), call->now_ms) &&
            !evd_assignment_is_live(task->assignment, call->now_ms) && task->review == NULL &&
-           task->queries.count == 0 && evd_uuid_is_nil(task->saved) &&
+           task->queries.count == 0 && evd_uuid_is_nil(task->saved) && evd_uuid_is_nil(task->retraction) &&
            evd_uuid_is_nil(task->gold) == evd_uuid_is_nil(task->settled_for);
 }
 
@@ -56,13 +56,17 @@ static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
     for (size_t i = 0; i < step->count; i++)
         EVD_WANT(call, STUDY, ((const struct evd_task_entry *)step->records[i])->study, &batch->studies[i]);
     const struct evd_workflow *workflow = evd_workflow_read(call);
+    const struct evd_form *head = evd_bound_form(workflow, form.uuid);
+    if (head != NULL) batch->comparison = evd_comparison_read(call, head);
     for (size_t i = 0; i < step->count; i++) {
-        const struct evd_definition *earlier = batch->comparison.definition;
+        const struct evd_definition *earlier = batch->comparison.pinned;
+        batch->dormant +=
+            !evd_position_counts(evd_study_form_position(workflow, form.uuid, batch->studies[i], evd_call_arena(call)));
         batch->reads[i] = evd_task_read_of(call, workflow, batch->studies[i], form.uuid);
         if (evd_outcome_entry_of(batch->reads[i].outcome.code)->retryable) batch->outcome = batch->reads[i].outcome;
         if (is_unattended(call, &batch->reads[i])) batch->publications[i] = prepare(call, step, &batch->reads[i]);
         /* The reader lends an attempt only a few definitions. */
-        if (batch->answers >= BATCH_ANSWERS || (earlier != NULL && earlier != batch->comparison.definition))
+        if (batch->answers >= BATCH_ANSWERS || (earlier != NULL && earlier != batch->comparison.pinned))
             step->count = i + 1;
     }
 }
@@ -85,7 +89,7 @@ static bool batch_derive(struct evd_call *call, struct evd_phase_step *step) {
     }
     counts->approved += (int64_t)approved;
     counts->differing += (int64_t)batch->differing;
-    counts->skipped += (int64_t)(step->count - approved - batch->differing);
+    counts->skipped += (int64_t)(step->count - approved - batch->differing - batch->dormant);
     return evd_sweep_advance(call, step, 0, 0);
 }
 

@@ -47,6 +47,7 @@ static void comparison_read(struct evd_call *call) {
     state->current = evd_task_inputs_read(call, state->study, call->ids.form);
     state->shown =
         task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller) ? task->inputs : state->current;
+    state->comparison = evd_comparison_read(call, state->form);
     state->outcome = evd_candidates_read(call, state->shown, &state->comparison);
 }
 

@@ -5,6 +5,7 @@
 #include "commands/gold/views.h"
 #include "commands/support.h"
 #include "evidenced/domain/claim.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/effects/notice.h"
@@ -25,7 +26,11 @@ struct evd_task_reads {
     struct evd_study_update *update; /* this and the rest are NULL after NotFound */
     struct evd_study *study;
     struct evd_gold_task *task; /* mutable, part of `study` */
+    const struct evd_form *form;
 };
+
+/** NULL unless a stage uses the form. */
+const struct evd_form *evd_bound_form(const struct evd_workflow *workflow, evd_uuid form);
 
 /** Read the task that the path names. Also fetches whatever was named before. */
 struct evd_task_reads evd_task_read(struct evd_call *call);
@@ -46,11 +51,13 @@ void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, in
 
 struct evd_gold_publication;
 
-/** Read what publishing these valid answers needs. `snapshot` gives inputs, form version, publisher and flags. */
+/** Read what publishing these valid answers needs. `snapshot` gives inputs, form version, publisher and flags; or,
+ * without answers, the reason of a retraction. */
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
                                            struct evd_gold_answers gold, struct evd_gold_snapshot snapshot);
 
-/** Write the snapshot, close the queries whose targets it changes, and settle the task. The caller writes the Study. */
+/** Write the snapshot, close the queries whose targets it changes, and settle or reopen the task. The caller writes the
+ * Study. */
 void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read, struct evd_gold_publication *publication);
 
 /** Store a changed copy of an open query as closed, and take it off the task. */

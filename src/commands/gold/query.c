@@ -32,7 +32,8 @@ static struct evd_outcome raise_refuse(struct evd_call *call) {
     struct evd_pins pins;
     if (reader.code != EVD_OK) return reader;
     if (state->read.outcome.code != EVD_OK) return state->read.outcome;
-    if (target == NULL || target->origin.value == EVD_NONE_OF_gold_origin) return evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_uuid_is_nil(state->read.task->gold) || target == NULL || target->origin.value == EVD_NONE_OF_gold_origin)
+        return evd_outcome_of(EVD_NOT_FOUND);
     if (state->gold == NULL || !evd_pins_unpack(state->gold->pins, &pins)) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const struct evd_pin *pin =
         evd_pins_find(pins, evd_answer_context(target->question, target->path.items, target->path.count));
@@ -55,7 +56,8 @@ static void raise_derive(struct evd_call *call) {
                                    .state = evd_name_of(EVD_QUERY_OPEN),
                                    .message = request->message,
                                    .raised_by = call->caller,
-                                   .raised_at = call->now_ms};
+                                   .raised_at = call->now_ms,
+                                   .raised_stamp = call->stamp};
     EVD_INSERT_RECORD(call, gold_query, &query);
     EVD_LIST_PUT(evd_call_arena(call), state->read.task->queries, NULL, &query.base.id);
     evd_notify_members(
@@ -88,7 +90,8 @@ static struct evd_outcome refuse_editor(const struct evd_call *call, bool takes,
     if (state->read.outcome.code != EVD_OK) return state->read.outcome;
     if (state->target == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (query->state.value != EVD_QUERY_OPEN) return evd_outcome_of(EVD_ALREADY_DECIDED);
-    if (evd_task_reviewer(state->read.study, query->form, call->caller)->version_seq > 0)
+    if (!state->read.form->consensus &&
+        evd_task_reviewer(state->read.study, query->form, call->caller)->version_seq > 0)
         return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
                            EVD_TEXT("A reviewer of a study cannot resolve its queries."));
     if (!takes) return evd_editor_claim_check(query->claim, query->generation, call->caller, generation);

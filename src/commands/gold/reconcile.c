@@ -144,7 +144,9 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     state->version =
         evd_made_id("reconciliationVersion", evd_task_id(call->ids.study, call->ids.form), call->command_id, 0);
     struct evd_outcome outcome = refuse_bases(call, state);
-    if (outcome.code == EVD_OK) outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
+    if (outcome.code != EVD_OK) return outcome;
+    state->comparison = evd_comparison_read(call, state->read.form);
+    outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
     if (outcome.code != EVD_OK) return outcome;
     evd_errors_init(&state->errors, evd_call_arena(call));
     evd_compare(&state->comparison, request->resolution, &state->errors);
@@ -154,11 +156,13 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     if (state->errors.total == 0 && completes(call))
         state->publication = evd_gold_read(
             call, &state->read, gold,
-            (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
-                                       .saved = state->version,
-                                       .form_version = evd_definition_version(state->comparison.definition)->seq,
-                                       .published_by = call->caller,
-                                       .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
+            (struct evd_gold_snapshot){
+                .inputs = state->read.task->inputs,
+                .saved = state->version,
+                .form_version = evd_definition_version(state->comparison.definition)->seq,
+                .published_by = call->caller,
+                .by_consensus = evd_task_reviewer(state->read.study, call->ids.form, call->caller)->version_seq > 0,
+                .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
     return evd_errors_outcome(&state->errors);
 }
 

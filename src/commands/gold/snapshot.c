@@ -22,16 +22,18 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
     struct evd_gold_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_gold_publication);
     struct gold_slot *slots = EVD_NEW_ARRAY(evd_call_arena(call), struct gold_slot, gold.count);
     evd_uuid task = evd_task_id(read->study->base.id, read->task->form);
+    evd_uuid latest = evd_task_latest_snapshot(read->task);
     *publication = (struct evd_gold_publication){.gold = gold, .slots = slots, .snapshot = snapshot};
     EVD_WANT(call, GOLD_HEAD, task, &publication->head);
-    EVD_WANT(call, GOLD_SNAPSHOT, read->task->gold, &publication->previous);
+    publication->snapshot.mapped_seq = read->form->published_seq;
+    EVD_WANT(call, GOLD_SNAPSHOT, latest, &publication->previous);
     for (size_t i = 0; i < read->task->queries.count; i++)
         EVD_WANT(call, GOLD_QUERY, read->task->queries.items[i], &publication->queries[i]);
     for (size_t i = 0; i < gold.count; i++) {
         slots[i].context =
             evd_answer_context(gold.answers[i].question, gold.answers[i].path, gold.answers[i].path_count);
         slots[i].head_id = evd_made_id("goldAnswer", task, slots[i].context, 0);
-        if (!evd_uuid_is_nil(read->task->gold)) EVD_WANT(call, ANNOTATION_HEAD, slots[i].head_id, &slots[i].head);
+        if (!evd_uuid_is_nil(latest)) EVD_WANT(call, ANNOTATION_HEAD, slots[i].head_id, &slots[i].head);
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < gold.count; i++)
@@ -99,7 +101,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
     snapshot->study = head.study;
     snapshot->form = head.form;
     snapshot->seq = publication->previous == NULL ? 1 : publication->previous->seq + 1;
-    snapshot->previous = task->gold;
+    snapshot->previous = evd_task_latest_snapshot(task);
     snapshot->pin_count = (int64_t)count;
     snapshot->published_at = call->now_ms;
     snapshot->base.id = head.snapshot = task->gold =
@@ -116,6 +118,11 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
         if (publication->targets[i] != NULL && !keeps_value(publication, publication->targets[i]))
             evd_query_close(call, task, EVD_CHANGE(call, gold_query, publication->queries[i]), EVD_QUERY_ADDRESSED);
     task->settled_for = evd_task_fingerprint(read->study, task->form);
+    task->retraction = evd_uuid_nil();
+    if (snapshot->retraction.size_bytes > 0) {
+        task->retraction = task->gold;
+        task->gold = task->settled_for = task->saved = evd_uuid_nil();
+    }
     task->claim = NULL;
     task->assignment = NULL;
     task->review = NULL;

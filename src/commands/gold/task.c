@@ -4,32 +4,43 @@
 enum { DEFAULT_ASSIGNMENT_MINUTES = 7 * 24 * 60, NEXT_PAGE = 64 };
 enum { NEXT_BUDGET = 8192, STUDY_COST = 64 }; /* one call's work, in entries read */
 
-static struct evd_outcome refuse_stages(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
-    enum evd_outcome_code code = EVD_NOT_FOUND;
-    for (size_t i = 0; i < update->workflow->count; i++) {
-        const struct evd_stage_rules *rules = &update->workflow->stages[i];
-        if (rules->form == NULL || !evd_uuid_equal(rules->form->base.id, form)) continue;
-        code = EVD_STEP_LOCKED;
-        if (rules->stage->source.value == EVD_SOURCE_EXTERNAL) continue;
-        if (!evd_stage_holds(rules, update->study, evd_call_arena(call))) continue;
-        if (call->now_ms < rules->form->paused_until) return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
-        struct evd_outcome outcome = evd_slot_open((struct evd_slot){rules, EVD_SLOT_FORM}, update->workflow,
-                                                   update->study, evd_call_arena(call));
+static struct evd_outcome refuse_stages(struct evd_call *call, const struct evd_study_update *update,
+                                        const struct evd_form *form) {
+    const struct evd_workflow *workflow = update->workflow;
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_position_facts facts = evd_position_facts_of(workflow, update->study, arena);
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        if (!evd_uuid_equal(rules->settings->form, form->base.id) ||
+            rules->stage->source.value == EVD_SOURCE_EXTERNAL ||
+            !evd_position_counts(evd_position_in_stage_form(workflow, rules, &facts, arena)))
+            continue;
+        if (call->now_ms < form->paused_until) return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
+        struct evd_outcome outcome =
+            evd_slot_open((struct evd_slot){rules, EVD_SLOT_FORM}, workflow, update->study, arena);
         if (outcome.code == EVD_STAGE_COMPLETED)
             outcome.detail = EVD_TEXT("This stage is completed. Reopen it to reconcile.");
         return outcome;
     }
-    return evd_outcome_of(code);
+    return evd_outcome_of(EVD_STEP_LOCKED);
+}
+
+const struct evd_form *evd_bound_form(const struct evd_workflow *workflow, evd_uuid form) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(workflow->stages[i].settings->form, form)) return workflow->stages[i].form;
+    return NULL;
 }
 
 struct evd_task_reads evd_task_read_of(struct evd_call *call, const struct evd_workflow *workflow,
                                        const struct evd_study *study, evd_uuid form) {
-    if (!evd_study_is_there(study)) return (struct evd_task_reads){.outcome.code = EVD_NOT_FOUND};
+    const struct evd_form *head = evd_bound_form(workflow, form);
+    if (!evd_study_is_there(study) || head == NULL) return (struct evd_task_reads){.outcome.code = EVD_NOT_FOUND};
     struct evd_study_update *update = evd_study_updates_read(call, workflow, &study, 1);
-    struct evd_outcome outcome = refuse_stages(call, update, form);
-    if (outcome.code == EVD_NOT_FOUND) return (struct evd_task_reads){.outcome = outcome};
-    return (struct evd_task_reads){outcome, update, update->study,
-                                   evd_task_change(update->study, form, evd_call_arena(call))};
+    return (struct evd_task_reads){.outcome = refuse_stages(call, update, head),
+                                   .update = update,
+                                   .study = update->study,
+                                   .task = evd_task_change(update->study, form, evd_call_arena(call)),
+                                   .form = head};
 }
 
 struct evd_task_reads evd_task_read(struct evd_call *call) {
@@ -42,8 +53,8 @@ struct evd_task_reads evd_task_read(struct evd_call *call) {
 struct evd_outcome evd_task_refuse_unclaimed(const struct evd_call *call, const struct evd_task_reads *read,
                                              int64_t generation) {
     if (read->outcome.code != EVD_OK) return read->outcome;
-    struct evd_outcome editor = evd_task_refuse_editor(read->study, call->ids.form, call->caller, call->now_ms);
-    if (editor.reason == EVD_REASON_REVIEWED_THE_STUDY) return editor;
+    struct evd_outcome editor = evd_task_refuse_reviewer(read->study, read->form, call->caller);
+    if (editor.code != EVD_OK) return editor;
     return evd_editor_claim_check(read->task->claim, read->task->generation, call->caller, generation);
 }
 
@@ -68,6 +79,7 @@ struct tasking {
     struct evd_uuids inputs;
     evd_uuid person;                         /* the assignee or the requested reviewer */
     const struct evd_membership *membership; /* theirs */
+    const struct evd_form *form;             /* of Next */
     size_t spent;
     struct evd_text resume; /* set when Next runs out of budget */
 };
@@ -88,7 +100,7 @@ static struct evd_outcome start_refuse(struct evd_call *call) {
     const struct evd_task_reads *read = &((const struct tasking *)call->state)->read;
     if (read->outcome.code != EVD_OK || renewed_generation(call) != 0)
         return evd_task_refuse_unclaimed(call, read, renewed_generation(call));
-    return evd_task_refuse_editor(read->study, call->ids.form, call->caller, call->now_ms);
+    return evd_task_refuse_editor(read->study, read->form, call->caller, call->now_ms);
 }
 
 static void start_derive(struct evd_call *call) {
@@ -115,7 +127,7 @@ static bool try_entry(struct evd_call *call, const struct evd_workflow *workflow
     struct tasking *state = call->state;
     const struct evd_study *study;
     if (entry->random_key == 0 || !evd_uuid_is_nil(entry->requested) ||
-        evd_uuids_contain(entry->reviewers, call->caller) ||
+        (!state->form->consensus && evd_uuids_contain(entry->reviewers, call->caller)) ||
         (entry->held_until > call->now_ms && !evd_uuid_equal(entry->owner, call->caller)))
         return false;
     state->spent += STUDY_COST;
@@ -128,7 +140,7 @@ static bool try_entry(struct evd_call *call, const struct evd_workflow *workflow
     }
     if (read.outcome.code != EVD_OK || study->bulk_lock != NULL ||
         evd_task_state_of(read.study, entry->form) != EVD_TASK_OPEN ||
-        evd_task_refuse_editor(read.study, entry->form, call->caller, call->now_ms).code != EVD_OK)
+        evd_task_refuse_editor(read.study, read.form, call->caller, call->now_ms).code != EVD_OK)
         return false;
     state->read = read;
     state->inputs = evd_task_inputs_read(call, read.study, entry->form);
@@ -198,6 +210,7 @@ static void next_read(struct evd_call *call) {
     const struct evd_workflow *workflow = evd_workflow_read(call);
     struct evd_value after;
     (void)parse_resume(call, &after);
+    state->form = form;
     bool is_active = false;
     for (size_t i = 0; i < workflow->count; i++)
         is_active |=
@@ -291,7 +304,7 @@ static struct evd_outcome assign_refuse(struct evd_call *call) {
     if (state->read.outcome.code != EVD_OK) return state->read.outcome;
     if (!evd_authority_has(state->membership, EVD_CAN_SEE_OTHERS))
         return evd_invalid(call, "/assigneeId", EVD_ERROR_NOT_A_RECONCILER);
-    return evd_task_refuse_editor(state->read.study, call->ids.form, state->person, call->now_ms);
+    return evd_task_refuse_editor(state->read.study, state->read.form, state->person, call->now_ms);
 }
 
 static void assign_derive(struct evd_call *call) {
@@ -322,10 +335,11 @@ const struct evd_command evd_command_assign_task = {
 
 /* Request a review: of one more reviewer, or again of a candidate. */
 
-static evd_uuid read_author(struct evd_call *call, struct evd_uuids inputs, struct evd_text label) {
+static evd_uuid read_author(struct evd_call *call, const struct evd_task_reads *read, struct evd_text label) {
     struct evd_comparison *comparison = EVD_NEW(evd_call_arena(call), struct evd_comparison);
     struct evd_errors errors;
-    if (evd_candidates_read(call, inputs, comparison).code != EVD_OK) return evd_uuid_nil();
+    *comparison = evd_comparison_read(call, read->form);
+    if (evd_candidates_read(call, read->task->inputs, comparison).code != EVD_OK) return evd_uuid_nil();
     evd_errors_init(&errors, evd_call_arena(call));
     evd_compare(comparison, NULL, &errors);
     for (size_t i = 0; i < comparison->candidate_count; i++)
@@ -338,8 +352,8 @@ static void review_read(struct evd_call *call) {
     struct tasking *state = EVD_CALL_STATE(call, tasking);
     state->read = evd_task_read(call);
     if (state->read.task == NULL) return;
-    state->person = request->candidate.size_bytes > 0 ? read_author(call, state->read.task->inputs, request->candidate)
-                                                      : request->reviewer;
+    state->person =
+        request->candidate.size_bytes > 0 ? read_author(call, &state->read, request->candidate) : request->reviewer;
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->person), &state->membership);
 }
 

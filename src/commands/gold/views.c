@@ -1,8 +1,9 @@
 /* Gold snapshots, and the queues of tasks, requested reviews and queries. */
 #include "commands/gold/views.h"
 
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/study.h"
-#include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/gold_state.h"
 
 static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};
 static const struct evd_parameter status_parameter = {
@@ -21,6 +22,7 @@ struct evd_task_view *evd_task_show(struct evd_call *call, const struct evd_stud
                                  .assignment =
                                      evd_assignment_is_live(task->assignment, call->now_ms) ? task->assignment : NULL,
                                  .gold = task->gold,
+                                 .retraction = task->retraction,
                                  .saved = task->saved,
                                  .open_queries = (int64_t)task->queries.count,
                                  .review_requested = task->review != NULL};
@@ -52,7 +54,7 @@ struct evd_query_view *evd_query_show(struct evd_call *call, const struct evd_go
 }
 
 struct evd_outcome evd_gold_refuse_reader(const struct evd_call *call, const struct evd_study *study) {
-    if (!evd_study_is_there(study) || evd_uuid_is_nil(evd_task_find(study, call->ids.form)->gold))
+    if (!evd_study_is_there(study) || evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(study, call->ids.form))))
         return evd_outcome_of(EVD_NOT_FOUND);
     if (evd_gold_is_visible(study, call->ids.form, call->membership)) return evd_ok();
     return evd_refused(EVD_REASON_PERMISSION,
@@ -64,7 +66,22 @@ struct gold {
     const struct evd_gold_snapshot *snapshot;
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
     struct evd_answers answers;
+    enum evd_gold_state state;
 };
+
+static struct evd_outcome gold_refuse(struct evd_call *call) {
+    const struct gold *state = call->state;
+    struct evd_outcome outcome = evd_gold_refuse_reader(call, state->study);
+    if (outcome.code != EVD_OK) return outcome;
+    if (state->snapshot == NULL || !evd_uuid_equal(state->snapshot->study, call->ids.study) ||
+        !evd_uuid_equal(state->snapshot->form, call->ids.form))
+        return evd_outcome_of(EVD_NOT_FOUND);
+    return evd_outcome_of(state->answers.map != NULL &&
+                                  (int64_t)state->answers.pins.count == state->snapshot->pin_count &&
+                                  evd_answers_are_whole(&state->answers)
+                              ? EVD_OK
+                              : EVD_STORE_IS_CORRUPT);
+}
 
 static void gold_read(struct evd_call *call) {
     struct gold *state = EVD_CALL_STATE(call, gold);
@@ -80,17 +97,10 @@ static void gold_read(struct evd_call *call) {
         EVD_WANT(call, GOLD_QUERY, task->queries.items[i], &state->queries[i]);
     evd_reader_fetch(call);
     evd_answers_read(call, &state->answers);
-}
-
-static struct evd_outcome gold_refuse(struct evd_call *call) {
-    const struct gold *state = call->state;
-    struct evd_outcome outcome = evd_gold_refuse_reader(call, state->study);
-    if (outcome.code != EVD_OK) return outcome;
-    if (state->snapshot == NULL || !evd_uuid_equal(state->snapshot->study, call->ids.study) ||
-        !evd_uuid_equal(state->snapshot->form, call->ids.form))
-        return evd_outcome_of(EVD_NOT_FOUND);
-    return evd_outcome_of(state->answers.map != NULL && evd_answers_are_whole(&state->answers) ? EVD_OK
-                                                                                               : EVD_STORE_IS_CORRUPT);
+    const struct evd_gold_subject subject = {state->study, state->snapshot, state->answers.revisions};
+    state->state = evd_uuid_equal(id, task->gold) && gold_refuse(call).code == EVD_OK
+                       ? *evd_gold_states_read(call, call->ids.form, UINT64_MAX, &subject, 1)
+                       : EVD_GOLD_OUTDATED;
 }
 
 static void gold_derive(struct evd_call *call) {
@@ -104,7 +114,10 @@ static void gold_derive(struct evd_call *call) {
                                  .published_at = snapshot->published_at,
                                  .completed_anyway = snapshot->completed_anyway,
                                  .open_queries = (int64_t)task->queries.count,
-                                 .outdated = !evd_uuid_equal(task->gold, snapshot->base.id) ||
+                                 .state = evd_name_of(state->state),
+                                 .by_consensus = snapshot->by_consensus,
+                                 .retraction = snapshot->retraction,
+                                 .outdated = state->state == EVD_GOLD_OUTDATED ||
                                              evd_task_state_of(state->study, call->ids.form) != EVD_TASK_RECONCILED};
     view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->answers.pins.count);
     for (size_t i = 0; i < state->answers.pins.count; i++) {
@@ -131,21 +144,24 @@ const struct evd_command evd_command_get_gold = {
 struct queue {
     const struct evd_form *form;
     const struct evd_list_view *list;
-    struct evd_page_scan page;
-    const void *details[EVD_LIMIT_PAGE]; /* the study of each task entry, or the target of each query */
+    struct evd_page_scan page; /* without dormant entries */
+    struct evd_text next;
+    const struct evd_study *studies[EVD_LIMIT_PAGE];
+    const struct evd_annotation_revision *targets[EVD_LIMIT_PAGE]; /* of queries */
+    bool is_corrupt;
 };
 
-static const void *detail(const struct evd_call *call, size_t at) {
-    return ((const struct queue *)call->state)->details[at];
+static const struct evd_study *study_at(const struct evd_call *call, size_t at) {
+    return ((const struct queue *)call->state)->studies[at];
 }
 
 static void show_task(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     *(struct evd_task_view *)ret_item =
-        *evd_task_show(call, detail(call, at), ((const struct evd_task_entry *)record)->form);
+        *evd_task_show(call, study_at(call, at), ((const struct evd_task_entry *)record)->form);
 }
 
 static void show_review(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
-    const struct evd_study *study = detail(call, at);
+    const struct evd_study *study = study_at(call, at);
     struct evd_requested_review_view *view = ret_item;
     *view = (struct evd_requested_review_view){
         .study = study->base.id, .form = ((const struct evd_task_entry *)record)->form, .title = study->title};
@@ -154,7 +170,8 @@ static void show_review(struct evd_call *call, const struct evd_record *record, 
 }
 
 static void show_query(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
-    *(struct evd_query_view *)ret_item = *evd_query_show(call, (const struct evd_gold_query *)record, detail(call, at));
+    *(struct evd_query_view *)ret_item =
+        *evd_query_show(call, (const struct evd_gold_query *)record, ((const struct queue *)call->state)->targets[at]);
 }
 
 static const struct evd_list_view tasks = {EVD_INDEX_open_tasks, 1, false, &evd_type_task_page, show_task};
@@ -178,9 +195,38 @@ static const struct evd_list_view *list_of(const struct evd_call *call) {
 static struct evd_outcome queue_refuse(struct evd_call *call) {
     const struct queue *state = call->state;
     if (names_form(call) && state->form == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    for (size_t i = 0; i < state->page.count; i++)
-        if (state->details[i] == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    return evd_list_check(call, state->list);
+    return state->is_corrupt ? evd_outcome_of(EVD_STORE_IS_CORRUPT) : evd_list_check(call, state->list);
+}
+
+/* Read a page, and keep the entries whose study is in a stage of their form. Closed queries are history, and stay. */
+static void read_page(struct evd_call *call, const struct evd_value *equal) {
+    struct queue *state = call->state;
+    bool of_queries = state->list->answer == queries.answer;
+    evd_list_read(call, state->list, equal, 0, &state->page);
+    state->next = evd_list_next(call, state->list, &state->page);
+    const struct evd_record **kept = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_record *, state->page.count);
+    size_t count = 0;
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_gold_query *query = (const void *)state->page.records[i];
+        const struct evd_task_entry *entry = (const void *)state->page.records[i];
+        EVD_WANT(call, STUDY, of_queries ? query->study : entry->study, &state->studies[i]);
+        if (of_queries) EVD_WANT(call, ANNOTATION_REVISION, query->revision, &state->targets[i]);
+    }
+    const struct evd_workflow *workflow = state->page.count == 0 ? NULL : evd_workflow_read(call);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const void *record = state->page.records[i];
+        evd_uuid form = of_queries ? call->ids.form : ((const struct evd_task_entry *)record)->form;
+        bool is_closed = of_queries && ((const struct evd_gold_query *)record)->state.value != EVD_QUERY_OPEN;
+        state->is_corrupt |= state->studies[i] == NULL || (of_queries && state->targets[i] == NULL);
+        if (!is_closed &&
+            !evd_position_counts(evd_study_form_position(workflow, form, state->studies[i], evd_call_arena(call))))
+            continue;
+        state->studies[count] = state->studies[i];
+        state->targets[count] = state->targets[i];
+        kept[count++] = record;
+    }
+    state->page.records = kept;
+    state->page.count = count;
 }
 
 /* The index depends on the caller's role, so the cursor is checked only after the membership is read. */
@@ -197,19 +243,16 @@ static void queue_read(struct evd_call *call) {
         equal[1].text = evd_text_from(status_parameter.values[evd_call_argument(call, &status_parameter).number]);
     if (of_queries && !evd_authority_has(call->membership, EVD_CAN_RESOLVE_QUERIES)) state->list = &own_queries;
     if (evd_list_check(call, state->list).code != EVD_OK) return;
-    evd_list_read(call, state->list, equal, 0, &state->page);
-    for (size_t i = 0; i < state->page.count; i++) {
-        const void *record = state->page.records[i];
-        if (of_queries)
-            EVD_WANT(call, ANNOTATION_REVISION, ((const struct evd_gold_query *)record)->revision, &state->details[i]);
-        else
-            EVD_WANT(call, STUDY, ((const struct evd_task_entry *)record)->study, &state->details[i]);
-    }
+    read_page(call, equal);
 }
 
 static void queue_derive(struct evd_call *call) {
     const struct queue *state = call->state;
-    evd_list_answer(call, state->list, &state->page);
+    size_t size_bytes = state->list->answer->fields[0].of->size_bytes;
+    uint8_t *items = evd_arena_alloc_array(evd_call_arena(call), state->page.count, size_bytes);
+    for (size_t i = 0; i < state->page.count; i++)
+        state->list->show(call, state->page.records[i], i, items + i * size_bytes);
+    evd_view_page(call, state->list->answer, items, state->page.count, state->next);
 }
 
 #define QUEUE(page_type)                                                                                               \

@@ -29,6 +29,7 @@ static void create_derive(struct evd_call *call) {
     form->base.id = evd_made_id("form", call->ids.project, call->command_id, 0);
     form->name = request->name;
     form->capacity = request->capacity;
+    form->consensus = request->consensus;
     struct evd_form_draft draft = {.base.id = form->base.id, .form = form->base.id};
     draft.questions.items = request->questions.items;
     draft.questions.count = request->questions.count;

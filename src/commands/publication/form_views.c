@@ -12,7 +12,8 @@ static struct evd_form_view view_of(const struct evd_call *call, const struct ev
                                  .published = form->published_seq,
                                  .policies = {form->policies.items, form->policies.count},
                                  .policy_generation = form->policy_generation,
-                                 .capacity = form->capacity};
+                                 .capacity = form->capacity,
+                                 .consensus = form->consensus};
     if (form->published_seq > 0)
         view.published_id = evd_form_version_id(call->ids.project, form->base.id, form->published_seq);
     view.stages.items = form->bound_stages.items;

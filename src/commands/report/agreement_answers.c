@@ -4,6 +4,7 @@
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/history.h"
 #include "evidenced/workflow/tasks.h"
 
 enum { ROWS_PER_PART = 10000, USUAL_VERSIONS = 64 };
@@ -13,6 +14,7 @@ struct answers {
     const struct evd_form_version *published;
     enum evd_outcome_code failure;
     size_t rows;
+    struct evd_form_history form_history;
 };
 
 struct history {
@@ -114,7 +116,7 @@ static int64_t compare_after(struct evd_call *call, evd_uuid study, struct histo
         inputs.items[i] = version->base.id;
         if (version->form_version_seq < oldest_seq) oldest_seq = version->form_version_seq;
     }
-    struct evd_comparison comparison = {0};
+    struct evd_comparison comparison = {.history = state->form_history, .mapped_seq = state->form->published_seq};
     struct evd_errors errors;
     state->failure = evd_candidates_read(call, inputs, &comparison).code;
     if (state->failure != EVD_OK) return 0;
@@ -149,6 +151,7 @@ static void answers_read(struct evd_call *call) {
     EVD_WANT(call, FORM, call->ids.form, &state->form);
     evd_reader_fetch(call);
     if (state->form == NULL) return;
+    state->form_history = evd_form_history_read(call, state->form);
     size_t count = evd_agreement_page(call, &studies);
     for (size_t i = 0; i < count && state->rows < ROWS_PER_PART; i++) {
         count_study(call, studies[i]);

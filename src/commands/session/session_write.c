@@ -32,7 +32,7 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
 
 /* Reads and exports leave no trace, so a client cannot vouch for a caller whose role shows colleagues' answers. */
 static bool could_read_others(const struct evd_call *call, const struct evd_session_reads *read) {
-    if (!evd_uuid_is_nil(evd_task_find(read->study, call->ids.form)->gold) &&
+    if (!evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(read->study, call->ids.form))) &&
         evd_gold_is_visible(read->study, call->ids.form, call->membership))
         return true;
     if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS)) return false;

@@ -110,7 +110,7 @@ export function exampleOf(operation: Operation): { text?: string; headers: Recor
 /** Would such a client send this, with these headers? */
 export function sentFits(operation: Operation, headers: Headers, text: string | undefined): boolean {
   for (const [name, { required }] of headersOf(operation)) if (required && !headers.has(name)) return false;
-  if (operation.requestBody === undefined || text === undefined) return operation.requestBody === undefined && text === undefined;
+  if (operation.requestBody === undefined || text === undefined) return !operation.requestBody?.required && text === undefined;
   const type = headers.get('content-type')!.split(';')[0]!;
   return type === 'application/json' ? requestFits(operation, JSON.parse(text)) : operation.requestBody.content[type] !== undefined;
 }

@@ -15,6 +15,7 @@ import {
   choose,
   decidedKeys,
   finalAnswers,
+  separate,
   withoutHidden,
   type Resolution,
   type Row,
@@ -128,8 +129,29 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
     );
   }
 
+  function separateButtons(row: Row) {
+    const matched = candidates === 2 ? row.values.slice(1) : row.values;
+    return (
+      row.values.length > 1 &&
+      matched.map(({ candidate, value }) => (
+        <Button action={action} kind="quiet" onClick={() => replace(separate(resolution, row, candidate))}>
+          Separate reviewer {candidate}’s “{String(value)}”
+        </Button>
+      ))
+    );
+  }
+
   function compare({ question, path }: Node) {
     const here = rowsByNode.get(keyOf({ question: question.id, path })) ?? [];
+    return (
+      <>
+        {differences(question, here)}
+        {question.kind === 'unit' && <div>{here.map(separateButtons)}</div>}
+      </>
+    );
+  }
+
+  function differences(question: Node['question'], here: Row[]) {
     const shown = here.filter((row) => !row.agreed || decided.has(keyOf(row)));
     if (shown.length === 0)
       return (
@@ -201,6 +223,15 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
             onClick={() => replace({ ...resolution, pairs: resolution.pairs?.slice(0, -1) })}
           >
             Undo pairing
+          </Button>
+        )}
+        {resolution.unpaired?.[0] && (
+          <Button
+            action={action}
+            kind="quiet"
+            onClick={() => replace({ ...resolution, unpaired: resolution.unpaired?.slice(0, -1) })}
+          >
+            Undo separating
           </Button>
         )}
         <Button action={action} onClick={release}>

@@ -9,6 +9,7 @@ import { count, titleOf, words } from '../ui/format';
 import { useNavigate } from '../ui/hooks';
 import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
+import { FormConsensus } from './form-consensus';
 import { candidateLabel } from './resolution';
 import { VoteConflicts } from './vote-conflicts';
 
@@ -33,6 +34,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
         )
       }
     >
+      {hasRole('admin') && <FormConsensus form={form} />}
       {approval && (
         <Note tone="good">
           Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}

@@ -1,6 +1,6 @@
 // A reconciler's choices, laid over the answers that the reviewers agree on. Pure.
 import type { Place, Schemas } from '@evidenced/client';
-import { keyOf, type Answer, type FormTree, type Value } from '../form/tree';
+import { elementOf, keyOf, type Answer, type FormTree, type Value } from '../form/tree';
 
 export type Resolution = Schemas['ResolutionInput'];
 export type Row = Schemas['ComparisonRow'];
@@ -39,6 +39,15 @@ export function choose(
   if (value === undefined) withdrawn.push({ question, path });
   else answers.push({ question, path, value, notes, baseRevision: null });
   return { ...resolution, answers, withdrawn };
+}
+
+/** Takes a candidate's instance out of the row: by undoing the pairs that put it there, if there are any. */
+export function separate(resolution: Resolution, row: Row, candidate: string): Resolution {
+  const instance = elementOf(row)!;
+  const { pairs = [], unpaired = [] } = resolution;
+  if (pairs.some(({ sameAs }) => sameAs === instance))
+    return { ...resolution, pairs: pairs.filter(({ sameAs }) => sameAs !== instance) };
+  return { ...resolution, unpaired: [...unpaired, { instance, candidate }] };
 }
 
 /** What to publish: everything that the choices have made inapplicable is withdrawn. */

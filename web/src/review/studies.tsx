@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { FinalAnswers } from '../reconcile/final-answers';
 import { Field, Form, textOf } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
 import { useQueryState } from '../ui/location';
@@ -72,6 +73,9 @@ function StageState({ stage, study }: { stage: Schemas['StageView']; study: Sche
           {form?.completed ?? 0} completed. {form?.own && `Yours: ${words(form.own.state).toLowerCase()}.`}{' '}
           {linkTo('extract', 'Open the form')}
         </p>
+      )}
+      {stage.formId && (hasRole('admin') || hasRole('reconciler')) && (
+        <FinalAnswers stage={stage.id} study={study.id} form={stage.formId} />
       )}
     </Card>
   );

@@ -1,0 +1,20 @@
+/*
+ * Whether gold can be trusted, now or at an earlier stamp. It is decided from history alone, so an export as of one
+ * time always says the same. The functions fetch.
+ */
+#ifndef EVIDENCED_WORKFLOW_GOLD_STATE_H
+#define EVIDENCED_WORKFLOW_GOLD_STATE_H
+
+#include "evidenced/workflow/answers.h"
+
+struct evd_gold_subject {
+    const struct evd_study *study;
+    const struct evd_gold_snapshot *snapshot;               /* the one in force at the stamp */
+    const struct evd_annotation_revision *const *revisions; /* all of the snapshot's */
+};
+
+/** The state of each subject, all of one form, at `stamp` (UINT64_MAX: now). Usually two store calls. */
+enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
+                                          const struct evd_gold_subject *subjects, size_t count);
+
+#endif

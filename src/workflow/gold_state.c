@@ -1,0 +1,131 @@
+#include "evidenced/workflow/gold_state.h"
+
+#include "evidenced/domain/session.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/history.h"
+#include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/tasks.h"
+
+#include <assert.h>
+
+enum { KEYS_PER_FETCH = 1000 };
+
+struct reading {
+    evd_uuid form;
+    evd_stamp stamp;
+    struct evd_form_history history;
+    const struct evd_gold_query *const *queries; /* the form's, read when first needed */
+    size_t query_count;
+    bool has_queries;
+};
+
+struct sessions {
+    const struct evd_form_session *const *items; /* NULL where one is missing */
+    size_t count;
+};
+
+static struct sessions want_members(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    const struct evd_form_summary *entry = evd_summary_find(study->summary, form);
+    size_t count = entry == NULL ? 0 : entry->members.count;
+    const struct evd_form_session **heads = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, count);
+    for (size_t i = 0; i < count; i++)
+        EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, entry->members.items[i].reviewer), &heads[i]);
+    return (struct sessions){heads, count};
+}
+
+/* The sessions that counted for the study at the stamp. Only a later merge or split makes them differ from today's. */
+static struct sessions sessions_at(struct evd_call *call, const struct reading *reading, const struct evd_study *study,
+                                   struct sessions members, evd_stamp stamp) {
+    if (study->event_count == 0 || study->base.stamp <= stamp) return members;
+    const struct evd_value key[] = {{.kind = EVD_VALUE_UUID, .uuid = study->base.id},
+                                    {.kind = EVD_VALUE_UUID, .uuid = reading->form}};
+    struct evd_scan scan = {.index = EVD_INDEX_events_of_study, .equal = key, .equal_count = 1};
+    const struct evd_study_event *event = evd_latest_at(call, scan, offsetof(struct evd_record, stamp), stamp);
+    struct evd_study then = *study;
+    struct sessions own;
+    then.session_links.items = event == NULL ? NULL : event->session_links.items;
+    then.session_links.count = event == NULL ? 0 : event->session_links.count;
+    scan = (struct evd_scan){
+        .index = EVD_INDEX_sessions_of_study, .equal = key, .equal_count = 2, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    own.count = evd_reader_scan_all(call, scan, &own.items);
+    own.items = evd_sessions_resolve(call, &then, reading->form, own.items, &own.count);
+    return own;
+}
+
+/* The versions that a task would have compared at the stamp. */
+static struct evd_uuids candidates_at(struct evd_call *call, const struct reading *reading,
+                                      const struct evd_study *study, struct sessions members, evd_stamp stamp) {
+    struct sessions sessions = sessions_at(call, reading, study, members, stamp);
+    struct evd_uuids versions = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), 0};
+    for (size_t i = 0; i < sessions.count; i++) {
+        if (sessions.items[i] == NULL) continue;
+        struct evd_session_at session = evd_session_at(call, sessions.items[i], stamp);
+        if (session.is_completed &&
+            evd_form_history_counts(reading->history, stamp, session.form_version_seq, evd_call_arena(call)))
+            versions.items[versions.count++] = session.version;
+    }
+    return versions;
+}
+
+static bool has_stale_option(struct evd_call *call, const struct reading *reading,
+                             const struct evd_gold_subject *subject) {
+    const struct evd_gold_snapshot *gold = subject->snapshot;
+    int64_t from_seq = gold->mapped_seq > gold->form_version ? gold->mapped_seq : gold->form_version;
+    int64_t to_seq = evd_form_history_seq(reading->history, reading->stamp);
+    for (int64_t i = 0; from_seq < to_seq && i < gold->pin_count; i++) {
+        struct evd_answer_value value = subject->revisions[i]->value;
+        if (evd_form_history_map(reading->history, from_seq, to_seq, subject->revisions[i]->question, &value,
+                                 evd_call_arena(call)))
+            return true;
+    }
+    return false;
+}
+
+static bool is_queried(struct evd_call *call, struct reading *reading, const struct evd_gold_subject *subject) {
+    const struct evd_gold_task *task = evd_task_find(subject->study, reading->form);
+    if (subject->study->base.stamp <= reading->stamp) {
+        if (task->queries.count > 0) return true;
+        if (!evd_uuid_is_nil(task->settled_for)) return false; /* accepting a query clears it */
+    }
+    const struct evd_value form = {.kind = EVD_VALUE_UUID, .uuid = reading->form};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_gold_queries, .equal = &form, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    if (!reading->has_queries) reading->query_count = evd_reader_scan_all(call, scan, &reading->queries);
+    reading->has_queries = true;
+    for (size_t i = 0; i < reading->query_count; i++)
+        if (evd_query_casts_doubt(reading->queries[i], subject->snapshot, reading->stamp)) return true;
+    return false;
+}
+
+static enum evd_gold_state state_of(struct evd_call *call, struct reading *reading,
+                                    const struct evd_gold_subject *subject, struct sessions members) {
+    const struct evd_gold_snapshot *gold = subject->snapshot;
+    assert(evd_uuid_equal(gold->form, reading->form));
+    struct evd_uuids accepted =
+        gold->completed_anyway ? candidates_at(call, reading, subject->study, members, gold->base.stamp) : gold->inputs;
+    if (!evd_uuids_match(accepted, candidates_at(call, reading, subject->study, members, reading->stamp)) ||
+        has_stale_option(call, reading, subject))
+        return EVD_GOLD_OUTDATED;
+    return is_queried(call, reading, subject) ? EVD_GOLD_QUERIED : EVD_GOLD_CURRENT;
+}
+
+enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
+                                          const struct evd_gold_subject *subjects, size_t count) {
+    enum evd_gold_state *states = EVD_NEW_ARRAY(evd_call_arena(call), enum evd_gold_state, count);
+    struct sessions *members = EVD_NEW_ARRAY(evd_call_arena(call), struct sessions, count);
+    const struct evd_form *head;
+    EVD_WANT(call, FORM, form, &head);
+    for (size_t i = 0, keys = 0; i < count; i++) {
+        members[i] = want_members(call, subjects[i].study, form);
+        keys += members[i].count;
+        if (keys < KEYS_PER_FETCH) continue;
+        evd_reader_fetch(call);
+        keys = 0;
+    }
+    evd_reader_fetch(call);
+    struct reading reading = {.form = form, .stamp = stamp, .history = evd_form_history_read(call, head)};
+    for (size_t i = 0; i < count; i++)
+        states[i] = state_of(call, &reading, &subjects[i], members[i]);
+    return states;
+}

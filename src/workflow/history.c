@@ -1,0 +1,134 @@
+#include "evidenced/workflow/history.h"
+
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/session.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
+
+const void *evd_latest_at(struct evd_call *call, struct evd_scan scan, size_t seq_offset, evd_stamp stamp) {
+    struct evd_value seq = {.kind = EVD_VALUE_I64};
+    scan.descending = true;
+    for (scan.limit = 4;; scan.limit = EVD_LIMIT_PAGE_DEFAULT) {
+        const struct evd_record *const *records;
+        size_t count;
+        evd_reader_scan(call, &scan, &records, &count);
+        for (size_t i = 0; i < count; i++)
+            if (records[i]->stamp <= stamp) return records[i];
+        if (count < scan.limit) return NULL;
+        memcpy(&seq.i64, (const char *)records[count - 1] + seq_offset, sizeof seq.i64);
+        scan.after = &seq;
+        scan.after_id = records[count - 1]->id;
+    }
+}
+
+struct evd_form_history evd_form_history_read(struct evd_call *call, const struct evd_form *form) {
+    struct evd_form_history history = {0};
+    if (form == NULL || form->published_seq <= 1) return history;
+    const struct evd_scan scan = {.index = EVD_INDEX_definition_events, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    evd_reader_fetch(call);
+    size_t all = evd_reader_scan_all(call, scan, &history.events);
+    for (size_t i = 0; i < all; i++)
+        if (evd_uuid_equal(history.events[i]->scope, form->base.id) && history.events[i]->policy != NULL)
+            history.events[history.count++] = history.events[i];
+    return history;
+}
+
+struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_form_session *head, evd_stamp stamp) {
+    if (head->base.stamp <= stamp)
+        return (struct evd_session_at){.version = head->current_version,
+                                       .form_version_seq = head->pinned_form_version,
+                                       .is_completed = head->state.value == EVD_SESSION_COMPLETED};
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = head->base.id};
+    const struct evd_scan scan = {.index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1};
+    const struct evd_form_session_version *version =
+        evd_latest_at(call, scan, offsetof(struct evd_form_session_version, seq), stamp);
+    if (version == NULL) return (struct evd_session_at){0};
+    enum evd_session_state state = evd_session_state_after((enum evd_version_kind)version->kind.value);
+    return (struct evd_session_at){.version = version->base.id,
+                                   .form_version_seq = version->form_version_seq,
+                                   .is_completed = state == EVD_SESSION_COMPLETED};
+}
+
+const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const struct evd_study *study,
+                                                   evd_uuid profile, evd_stamp stamp) {
+    const struct evd_screening_outcome *current = evd_screening_find(study, profile)->outcome;
+    if (current == NULL || study->base.stamp <= stamp) return current;
+    const struct evd_value key[] = {{.kind = EVD_VALUE_UUID, .uuid = study->base.id},
+                                    {.kind = EVD_VALUE_UUID, .uuid = profile}};
+    const struct evd_scan scan = {.index = EVD_INDEX_outcome_versions, .equal = key, .equal_count = 2};
+    const struct evd_outcome_version *version =
+        evd_latest_at(call, scan, offsetof(struct evd_outcome_version, seq), stamp);
+    return version == NULL ? NULL : version->outcome;
+}
+
+static void want_settings(struct evd_call *call, struct evd_stage_rules *rules, int64_t seq) {
+    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, rules->stage->base.id, seq),
+             &rules->settings);
+}
+
+const struct evd_workflow *evd_workflow_at(struct evd_call *call, evd_stamp stamp) {
+    struct evd_workflow *workflow = EVD_NEW(evd_call_arena(call), struct evd_workflow);
+    const struct evd_stage *const *stages;
+    evd_reader_fetch(call);
+    size_t count = evd_reader_scan_all(
+        call, (struct evd_scan){.index = EVD_INDEX_stages, .limit = EVD_LIMIT_PAGE_DEFAULT}, &stages);
+    workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
+    for (size_t i = 0; i < count; i++) {
+        workflow->stages[i].stage = stages[i];
+        want_settings(call, &workflow->stages[i], stages[i]->settings_seq);
+        if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_stage_rules *rules = &workflow->stages[i];
+        while (rules->settings != NULL && rules->settings->base.stamp > stamp) {
+            want_settings(call, rules, rules->settings->seq - 1);
+            evd_reader_fetch(call);
+        }
+        if (rules->settings != NULL) workflow->stages[workflow->count++] = *rules;
+    }
+    return workflow;
+}
+
+static bool is_not_retrieved_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+    if (study->event_count == 0 || study->base.stamp <= stamp)
+        return study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED;
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study->base.id};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_events_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_study_event *const *events;
+    for (size_t left = evd_reader_scan_all(call, scan, &events); left > 0; left--) {
+        int kind = events[left - 1]->kind.value;
+        if (events[left - 1]->base.stamp <= stamp &&
+            (kind == EVD_STUDY_SOUGHT || kind == EVD_STUDY_RETRIEVED || kind == EVD_STUDY_NOT_RETRIEVED))
+            return kind == EVD_STUDY_NOT_RETRIEVED;
+    }
+    return false;
+}
+
+static bool is_in_workflow(const struct evd_workflow *workflow, evd_uuid profile) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(workflow->stages[i].settings->profile, profile) ||
+            evd_uuid_equal(workflow->stages[i].settings->requires_include, profile))
+            return true;
+    return false;
+}
+
+struct evd_position_facts evd_position_facts_at(struct evd_call *call, const struct evd_workflow *workflow,
+                                                const struct evd_study *study, evd_stamp stamp) {
+    if (!evd_study_exists(study) || !evd_study_is_listed_at(call, study, stamp))
+        return (struct evd_position_facts){.is_gone = true};
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct evd_position_facts facts = {.is_not_retrieved = is_not_retrieved_at(call, study, stamp)};
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        evd_uuid profile = summary->profiles.items[i].profile;
+        const struct evd_screening_outcome *outcome =
+            is_in_workflow(workflow, profile) ? evd_outcome_at(call, study, profile, stamp) : NULL;
+        int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
+        if (result == EVD_SCREENING_INCLUDED) EVD_LIST_PUT(evd_call_arena(call), facts.included_by, NULL, &profile);
+        if (result == EVD_SCREENING_EXCLUDED) EVD_LIST_PUT(evd_call_arena(call), facts.excluded_by, NULL, &profile);
+    }
+    return facts;
+}
