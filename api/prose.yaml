@@ -308,7 +308,7 @@ enums:
   integrity_check: "The check: index entries against records (`index`; such a finding skips the other checks), published definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers (`identity`), study summaries (`summary`), a session and its newest version (`session`), its draft (`draft`), a version and the one before (`version`), the command that made it (`ledger`), its answers (`pins`, `revision`, `head`), stamp order (`stamp`), what reviewers were shown (`exposure`), outdated summaries (`sweep`), inbox rows (`notice`), late background work (`overdue`), imports (`operation`)."
   copy_reason: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the draft (`leaseHeld`), the session had a newer version (`staleAutosave`), the sequence was used for something else (`sequence`), the content had changed (`precondition`), a Save or an adopted copy omitted or replaced it (`leftOut`)."
   copy_state: The state of a conflict copy.
-  pool_state: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some (`inProgress`), the target is met (`ready`)."
+  pool_state: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some (`inProgress`), the target is met (`ready`). For a blinded reviewer it depends on the number of votes alone."
   question_kind: How a question is answered.
   role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` resolves queries on gold, `observer` reads. A person may have several."
   row_result: A row's result.

@@ -48,10 +48,23 @@ static void write_file(struct evd_recovery *run, const char *name, struct evd_te
     run->status = evd_ctl_output_close(&output, is_written ? EVD_CTL_DONE : EVD_CTL_FAILED);
 }
 
+static bool is_reviewer(struct evd_recovery *run) {
+    json_t *roles =
+        json_object_get(evd_recovery_request(run, EVD_CTL_PATH_GET_PROJECT, NULL, "", EVD_TEXT("")), "roles");
+    for (size_t i = 0; i < json_array_size(roles); i++) {
+        const char *role = json_string_value(json_array_get(roles, i));
+        if (role != NULL && strcmp(role, "reviewer") == 0) return true;
+    }
+    return false;
+}
+
 static enum evd_ctl_exit write_directory(struct evd_ctl *ctl) {
     struct evd_recovery run = {.ctl = ctl};
     set_stage(&run, evd_recovery_request(&run, EVD_CTL_PATH_GET_STAGE, evd_ctl_id(ctl, EVD_CTL_OPTION_FROM_STAGE), "",
                                          EVD_TEXT("")));
+    if (json_is_string(json_object_get(run.stage, "profileId")) && is_reviewer(&run))
+        return EVD_CTL_FAIL(ctl,
+                            "Pending votes are hidden from reviewers. Give up the reviewer role in the copy first.");
     for (enum evd_recovery_file i = 0; i < EVD_RECOVERY_FILES; i++)
         run.files[i] = evd_recovery_export(&run, i);
     if (run.status != EVD_CTL_DONE) return run.status;

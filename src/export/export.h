@@ -47,6 +47,7 @@ struct evd_export {
 
 /* One run. */
 struct evd_export_page {
+    const struct evd_workflow *blinding;    /* see evd_blinding_read */
     const struct evd_form *form;            /* the first run's only */
     const struct evd_form_version *version; /* of a run that reads columns */
     const struct evd_form_session *const *heads;

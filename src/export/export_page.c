@@ -1,6 +1,7 @@
 #include "evidenced/domain/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/review.h"
 #include "export/export.h"
 
 /* Columns: a run for each published version, the newest first. */
@@ -84,6 +85,12 @@ static bool follow_merges(struct evd_call *call, const struct evd_export *export
     return entry->study != NULL;
 }
 
+static bool is_blinded(struct evd_call *call, struct evd_export_page *page, const struct evd_export_entry *entry) {
+    if (evd_uuid_equal(entry->version->author, call->caller)) return false;
+    if (page->blinding == NULL) page->blinding = evd_blinding_read(call, entry->study);
+    return !evd_view_sees_form_work(call, page->blinding, entry->study, entry->version->form);
+}
+
 static void scan_heads(struct evd_call *call, const struct evd_export *export, struct evd_export_page *page) {
     struct evd_value after[] = {{.kind = EVD_VALUE_UUID, .uuid = export->after_study},
                                 {.kind = EVD_VALUE_UUID, .uuid = export->after_form}};
@@ -123,7 +130,8 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
         page->corrupt = entry->study == NULL || entry->version == NULL || entry->version->pin_count < 0 ||
                         entry->version->pin_count > EVD_LIMIT_PINS;
         if (page->corrupt) return;
-        if (!export->part->is_gold) entry->left_out = !follow_merges(call, export, entry);
+        if (!export->part->is_gold)
+            entry->left_out = !follow_merges(call, export, entry) || is_blinded(call, page, entry);
         if (entry->left_out) continue;
         pins += entry->version->pin_count;
         if (i == 0 || pins <= EVD_LIMIT_EXPORT_PINS) continue;

@@ -1,6 +1,7 @@
 /* The screening tables: a row for each decision, for each study and profile, or for each study. */
 #include "evidenced/domain/screening.h"
 
+#include "evidenced/domain/blinding.h"
 #include "export/studies.h"
 
 enum { DECISIONS_PER_PAGE = 1000 };
@@ -16,6 +17,8 @@ struct evd_study_screening {
     const struct evd_screening_outcome *outcome;
     struct cited_decision *decisions; /* the votes that count, then the adjudication that applies */
     size_t count;                     /* 0: not screened */
+    bool is_blinded;                  /* the caller sees only their own vote */
+    evd_uuid viewer;
 };
 
 static const struct evd_screening_outcome *outcome_at_cut(struct evd_call *call, const struct evd_study *study,
@@ -37,6 +40,10 @@ static size_t read_outcomes(struct evd_call *call, const struct evd_study_export
         struct evd_study_screening *screening = &entry->screenings[i];
         screening->outcome = outcome_at_cut(call, entry->study, page->profiles[i]->base.id);
         if (screening->outcome == NULL) continue;
+        const struct evd_profile_summary *now = evd_screening_find(entry->study, page->profiles[i]->base.id);
+        screening->is_blinded = evd_screening_blinds(call->membership, now, call->caller) &&
+                                !evd_screening_is_visible(call->membership, screening->outcome);
+        screening->viewer = call->caller;
         screening->count = screening->outcome->inputs.count + !evd_uuid_is_nil(screening->outcome->adjudication);
         screening->decisions = EVD_NEW_ARRAY(evd_call_arena(call), struct cited_decision, screening->count);
         total += screening->count;
@@ -148,9 +155,12 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
     struct evd_sheet_writer *writer = &page->writer;
     size_t rows = 0;
     for (size_t i = 0; i < page->profile_count; i++) {
-        for (size_t at = 0; at < entry->screenings[i].count; at++, rows++) {
+        for (size_t at = 0; at < entry->screenings[i].count; at++) {
             const struct cited_decision *cited = &entry->screenings[i].decisions[at];
             const struct evd_decision *decision = cited->decision;
+            if (entry->screenings[i].is_blinded && !evd_uuid_equal(decision->author, entry->screenings[i].viewer))
+                continue;
+            rows++;
             key_cells(page, entry->study, page->profiles[i], decision->profile_seq);
             evd_export_reviewer_cells(writer, page->part, decision->author, cited->author);
             evd_sheet_id(writer, decision->base.id);
@@ -174,6 +184,13 @@ static void outcomes_header(struct evd_study_export_page *page) {
     evd_sheet_header(&page->writer, "result,reasons,reasonLabels,resultOfVotes,includes,excludes,adjudicationId");
 }
 
+static void write_tally(struct evd_sheet_writer *writer, const struct evd_study_screening *screening, int64_t votes) {
+    if (screening->is_blinded)
+        evd_sheet_text(writer, EVD_TEXT(""));
+    else
+        evd_sheet_integer(writer, votes);
+}
+
 static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
     size_t rows = 0;
     for (size_t i = 0; i < page->profile_count; i++) {
@@ -182,8 +199,8 @@ static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_
         key_cells(page, entry->study, page->profiles[i], outcome->profile_seq);
         write_result(&page->writer, &entry->screenings[i]);
         evd_sheet_text(&page->writer, evd_name_text(&evd_names_screening_result, outcome->candidate));
-        evd_sheet_integer(&page->writer, outcome->includes);
-        evd_sheet_integer(&page->writer, outcome->excludes);
+        write_tally(&page->writer, &entry->screenings[i], outcome->includes);
+        write_tally(&page->writer, &entry->screenings[i], outcome->excludes);
         evd_sheet_id(&page->writer, outcome->adjudication);
         evd_sheet_end_row(&page->writer);
         rows++;

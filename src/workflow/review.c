@@ -1,9 +1,9 @@
 #include "evidenced/workflow/review.h"
 
-#include "evidenced/domain/blinding.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/study_update.h"
 #include "evidenced/workflow/view.h"
 
 static bool is_claimed_by(const struct evd_study *study, evd_uuid reviewer) {
@@ -41,7 +41,22 @@ struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 
-struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_study *study) {
+const struct evd_workflow *evd_blinding_read(struct evd_call *call, const struct evd_study *study) {
+    if (study == NULL) return NULL;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        if (evd_screening_blinds(call->membership, &summary->profiles.items[i], call->caller))
+            return evd_workflow_read(call);
+    return NULL;
+}
+
+bool evd_view_sees_form_work(const struct evd_call *call, const struct evd_workflow *workflow,
+                             const struct evd_study *study, evd_uuid form) {
+    return evd_form_work_is_visible(call->membership, call->caller, workflow, study, form);
+}
+
+struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_workflow *workflow,
+                                          const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_presence_view view = {0};
     struct evd_uuids others = {0};
@@ -50,7 +65,7 @@ struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct ev
         if (claim->expires_at <= call->now_ms || evd_uuids_contain(others, claim->reviewer)) continue;
         if (evd_uuid_equal(claim->reviewer, call->caller))
             EVD_LIST_PUT(evd_call_arena(call), view.own, NULL, evd_claim_view_of(call, study, claim));
-        else
+        else if (evd_view_sees_form_work(call, workflow, study, claim->scope))
             EVD_LIST_PUT(evd_call_arena(call), others, NULL, &claim->reviewer);
     }
     view.others = (int64_t)others.count;

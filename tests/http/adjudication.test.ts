@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { newKey, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow } from './support/flow.js';
+import { merge, split } from './support/merging.js';
 import { posted, read, republishProfile } from './support/publishing.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -130,4 +131,19 @@ test('a refusal speaks of a draft or of answers only where there are some', asyn
   for (const reviewer of [ada, ben]) await body(reviewer.post(`${review.session()}/complete`, review.body({ randomised: false })));
   const late = await (await review.member('reviewer')).post(`${review.session()}/save`, review.body({ participants: 2 }));
   assert.match(late.problem.detail, /enough reviewers\. Your draft is kept\.$/);
+});
+
+test('a merge does not drop an overrule, and a vote can be withdrawn between a merge and its split', async () => {
+  const { review, screening, admin, ada, ben, state, result } = await team({ agreement: { mode: 'single' } }, 2);
+  const [primary, duplicate] = review.studies as [string, string];
+  await body(screening.decide(ada, primary, 'include'));
+  await body(screening.adjudicate(admin, await state(), 'exclude', { overruleReason: 'Not randomised' }));
+  const { decisionId } = await body(screening.decide(ben, duplicate, 'include'));
+  await merge(review, duplicate, primary);
+  assert.equal(await result(), 'Conflict');
+  await body(screening.withdraw(ben, primary, decisionId));
+  await verified(review);
+  await split(review, duplicate);
+  assert.deepEqual([await result(), await result(duplicate)], ['Excluded', 'Included']);
+  await verified(review);
 });

@@ -15,6 +15,9 @@
  */
 bool evd_screening_is_visible(const struct evd_membership *viewer, const struct evd_screening_outcome *outcome);
 
+/** Has the entry as many votes as its mode needs when they agree? Unlike the outcome, that reveals no verdict. */
+bool evd_screening_has_planned_votes(const struct evd_profile_summary *entry, const struct evd_profile *profile);
+
 /** Could the viewer, whose id is `id`, have seen somebody else's vote on this entry at any time? */
 bool evd_screening_was_visible(const struct evd_membership *viewer, const struct evd_profile_summary *entry,
                                evd_uuid id);
@@ -28,5 +31,9 @@ bool evd_screening_blinds(const struct evd_membership *viewer, const struct evd_
  */
 bool evd_form_work_is_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
                               const struct evd_study *study, evd_uuid form);
+
+/** The same for all forms at once. */
+bool evd_all_form_work_is_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
+                                  const struct evd_study *study);
 
 #endif

@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_REVIEW_H
 #define EVIDENCED_WORKFLOW_REVIEW_H
 
+#include "evidenced/domain/blinding.h"
 #include "evidenced/runtime/call.h"
 #include "evidenced/workflow/views.h"
 
@@ -16,8 +17,16 @@ size_t evd_claimed_studies_read(struct evd_call *call, const struct evd_reviewer
 struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd_study *study,
                                          const struct evd_claim *claim);
 
-/** NULL when nobody holds an unexpired claim. */
-struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_study *study);
+/** Read phase: the workflow for the rules of domain/blinding.h, or NULL when no vote on the study blinds the caller. */
+const struct evd_workflow *evd_blinding_read(struct evd_call *call, const struct evd_study *study);
+
+/** evd_form_work_is_visible for the caller. */
+bool evd_view_sees_form_work(const struct evd_call *call, const struct evd_workflow *workflow,
+                             const struct evd_study *study, evd_uuid form);
+
+/** NULL when nobody holds an unexpired claim that the caller may know of. `workflow` is evd_blinding_read's. */
+struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_workflow *workflow,
+                                          const struct evd_study *study);
 
 /** Read phase: the profiles in the study's summary, in its order. The next fetch fills the array. */
 const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study);

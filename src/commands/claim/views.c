@@ -29,6 +29,7 @@ struct stage_list {
     const struct evd_stage *stage;
     const struct evd_stage_pool *pool;
     struct evd_page_scan page;
+    const struct evd_workflow *blinding;
 };
 
 static const struct evd_list_view claims = {
@@ -50,13 +51,31 @@ static void stage_list_read(struct evd_call *call) {
     evd_reader_fetch(call);
     evd_list_read(call, list_of(call), &(struct evd_value){.kind = EVD_VALUE_UUID, .uuid = call->ids.stage}, 0,
                   &state->page);
+    for (size_t i = 0; list_of(call) == &claims && state->blinding == NULL && i < state->page.count; i++)
+        state->blinding = evd_blinding_read(call, (const struct evd_study *)state->page.records[i]);
 }
 
 #define STAGE_LIST                                                                                                     \
     .query = EVD_QUERY_PAGE, .parse = stage_list_parse, .read = stage_list_read, .refuse = evd_view_refuse_missing
 
 static void claims_derive(struct evd_call *call) {
-    evd_list_answer(call, &claims, &((struct stage_list *)call->state)->page);
+    const struct stage_list *state = call->state;
+    struct evd_claimed_study_view *items =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_claimed_study_view, state->page.count);
+    size_t shown = 0;
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_study *study = (const struct evd_study *)state->page.records[i];
+        struct evd_claimed_study_view *item = &items[shown];
+        show_claimed(call, &study->base, i, item);
+        for (size_t at = item->claims.count; at-- > 0;) {
+            const struct evd_claim_view *claim = &item->claims.items[at];
+            if (!evd_uuid_equal(claim->reviewer, call->caller) &&
+                !evd_view_sees_form_work(call, state->blinding, study, claim->scope))
+                EVD_LIST_PUT(evd_call_arena(call), item->claims, claim, NULL);
+        }
+        shown += item->claims.count > 0;
+    }
+    evd_view_page(call, claims.answer, items, shown, evd_list_next(call, &claims, &state->page));
 }
 
 const struct evd_command evd_command_list_claims = {

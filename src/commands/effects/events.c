@@ -23,6 +23,7 @@ struct seen {
 
 struct events {
     const struct evd_study *study;
+    const struct evd_workflow *blinding;
     const struct evd_record *const *notices, *const *operations;
     size_t notice_count, operation_count;
 };
@@ -35,6 +36,7 @@ static void events_read(struct evd_call *call) {
     const struct evd_scan operations = {.index = EVD_INDEX_operations, .descending = true, .limit = WATCHED_OPERATIONS};
     EVD_WANT(call, STUDY, evd_call_argument(call, &study_parameter).id, &state->study);
     evd_reader_fetch(call);
+    state->blinding = evd_blinding_read(call, state->study);
     evd_reader_scan(call, &notices, &state->notices, &state->notice_count);
     if (evd_authority_has(call->membership, EVD_CAN_ADMINISTER))
         evd_reader_scan(call, &operations, &state->operations, &state->operation_count);
@@ -77,7 +79,7 @@ static struct seen observe(struct evd_call *call, const struct events *state) {
     for (size_t i = 0; i < state->operation_count; i++)
         mix(&seen.operations[i], state->operations[i]->id, state->operations[i]->version);
     if (state->study == NULL) return seen;
-    const struct evd_presence_view *presence = evd_presence_of(call, state->study);
+    const struct evd_presence_view *presence = evd_presence_of(call, state->blinding, state->study);
     seen.session = own_work(state->study, call->caller);
     seen.others = presence == NULL ? 0 : presence->others;
     return seen;

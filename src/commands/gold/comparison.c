@@ -6,6 +6,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/review.h"
 
 evd_uuid evd_input_etag(struct evd_uuids inputs) {
     evd_uuid etag = evd_uuid_derive("inputEtag", NULL, 0);
@@ -42,6 +43,9 @@ static void comparison_read(struct evd_call *call) {
     evd_reader_fetch(call);
     state->outcome = evd_outcome_of(EVD_NOT_FOUND);
     if (!evd_study_is_there(state->study) || state->form == NULL) return;
+    state->outcome = evd_refused(EVD_REASON_PERMISSION,
+                                 EVD_TEXT("Reviewers cannot compare answers while the study still needs votes."));
+    if (!evd_view_sees_form_work(call, evd_blinding_read(call, state->study), state->study, call->ids.form)) return;
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
     state->current = evd_task_inputs_read(call, state->study, call->ids.form);

@@ -112,7 +112,7 @@ static struct evd_outcome refuse_stale_vote(struct evd_call *call, const struct 
 }
 
 static bool retrieves(struct evd_call *call, const struct deciding *state) {
-    return state->decision.verdict.value == EVD_VERDICT_INCLUDE &&
+    return state->decision.verdict.value == EVD_VERDICT_INCLUDE && !state->decision.withdrawn &&
            evd_include_retrieves(state->at.rules, state->at.update->study, evd_call_arena(call));
 }
 

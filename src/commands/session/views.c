@@ -8,14 +8,23 @@
 #include "evidenced/domain/session.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/review.h"
 
 evd_uuid evd_session_named(struct evd_call *call) {
     if (!evd_uuid_is_nil(call->ids.session)) return call->ids.session;
     return evd_path_session_id(call, call->caller);
 }
 
-bool evd_session_may_be_seen(const struct evd_call *call, evd_uuid author) {
-    return evd_uuid_equal(author, call->caller) || evd_view_sees_others(call);
+static bool may_be_seen(struct evd_call *call, evd_uuid author, evd_uuid study_id, evd_uuid form) {
+    const struct evd_study *study;
+    if (evd_uuid_equal(author, call->caller)) return true;
+    if (!evd_view_sees_others(call)) return false;
+    if (!evd_authority_has(call->membership, EVD_CAN_EXTRACT)) return true; /* only reviewers are blinded */
+    EVD_WANT(call, STUDY, study_id, &study);
+    evd_reader_fetch(call);
+    study = evd_study_primary_read(call, study);
+    return evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form);
 }
 
 /* The session the path names; NULL also for one the caller may not see, whose existence is not told. */
@@ -28,7 +37,7 @@ static const struct evd_form_session *read_session(struct evd_call *call) {
         EVD_WANT(call, FORM_SESSION, evd_session_named(call), &session);
         evd_reader_fetch(call);
     }
-    return session != NULL && evd_session_may_be_seen(call, session->author) ? session : NULL;
+    return session != NULL && may_be_seen(call, session->author, session->study, session->form) ? session : NULL;
 }
 
 /* The earliest version of the session that others' revisions were shown for; 0: none. */
@@ -171,7 +180,7 @@ struct get_version {
 bool evd_session_version_may_be_seen(struct evd_call *call, const struct evd_form_session_version *version) {
     if (version != NULL && !evd_uuid_equal(version->session, evd_session_named(call))) evd_path_study_read(call);
     return version != NULL && evd_uuid_equal(version->session, evd_session_named(call)) &&
-           evd_session_may_be_seen(call, version->author);
+           may_be_seen(call, version->author, version->study, version->form);
 }
 
 static void version_read(struct evd_call *call) {

@@ -5,6 +5,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/screening.h"
+#include "evidenced/domain/standing.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
@@ -15,6 +16,7 @@
 struct definitions {
     const struct evd_form **forms;
     const struct evd_profile **profiles;
+    const struct evd_workflow *blinding; /* see evd_blinding_read */
 };
 
 static struct definitions definitions_want(struct evd_call *call, const struct evd_study *study) {
@@ -22,7 +24,7 @@ static struct definitions definitions_want(struct evd_call *call, const struct e
     const struct evd_form **forms = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form *, summary->forms.count);
     for (size_t i = 0; i < summary->forms.count; i++)
         EVD_WANT(call, FORM, summary->forms.items[i].form, &forms[i]);
-    return (struct definitions){forms, evd_screening_profiles_want(call, study)};
+    return (struct definitions){.forms = forms, .profiles = evd_screening_profiles_want(call, study)};
 }
 
 static struct evd_member_entry_view entry_of(const struct evd_summary_member *member) {
@@ -61,6 +63,39 @@ static struct evd_form_entry_view form_view_of(struct evd_call *call, const stru
     return view;
 }
 
+/* The entry as if the caller were its only member; NULL when they are none. */
+static const struct evd_form_summary *own_part_of(struct evd_call *call, const struct evd_form_summary *entry) {
+    for (size_t i = 0; i < entry->members.count; i++) {
+        struct evd_summary_member *member = &entry->members.items[i];
+        if (!evd_uuid_equal(member->reviewer, call->caller)) continue;
+        struct evd_form_summary own = {.form = entry->form,
+                                       .evaluated_under = entry->evaluated_under,
+                                       .places = member->state.value != EVD_SESSION_WITHDRAWN,
+                                       .saved_incomplete = member->state.value == EVD_SESSION_SAVED_INCOMPLETE,
+                                       .completed = member->state.value == EVD_SESSION_COMPLETED,
+                                       .qualifying = evd_standing_qualifies((enum evd_standing)member->standing.value),
+                                       .members = {member, 1}};
+        return evd_arena_copy(evd_call_arena(call), &own, sizeof own);
+    }
+    return NULL;
+}
+
+static void show_forms(struct evd_call *call, const struct evd_study *study, struct definitions definitions,
+                       struct evd_study_view *view) {
+    view->forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, study->summary->forms.count);
+    for (size_t i = 0; i < study->summary->forms.count; i++) {
+        const struct evd_form_summary *entry = &study->summary->forms.items[i];
+        if (!evd_view_sees_form_work(call, definitions.blinding, study, entry->form)) entry = own_part_of(call, entry);
+        if (entry != NULL) view->forms.items[view->forms.count++] = form_view_of(call, entry, definitions.forms[i]);
+    }
+    /* These count the hidden work too. Administrators need the version for merging. */
+    if (!evd_all_form_work_is_visible(call->membership, call->caller, definitions.blinding, study) &&
+        !evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) {
+        view->version = 1 + study->metadata_seq;
+        view->stamp = (evd_stamp)study->added_at << EVD_STAMP_COUNTER_BITS;
+    }
+}
+
 static struct evd_study_view view_of(struct evd_call *call, const struct evd_study *study,
                                      struct definitions definitions) {
     struct evd_study_view view = {.id = study->base.id,
@@ -92,18 +127,15 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
     view.labels.items = study->labels.items;
     view.labels.count = study->labels.count;
     view.bulk_lock = study->bulk_lock;
-    if (evd_view_sees_others(call)) {
+    if (evd_screening_is_visible(call->membership, NULL)) {
         view.external_decisions.items = study->external_decisions.items;
         view.external_decisions.count = study->external_decisions.count;
     }
     if (study->summary == NULL) return view;
-    view.presence = evd_presence_of(call, study);
+    view.presence = evd_presence_of(call, definitions.blinding, study);
     view.screening.items = evd_screening_entries_of(call, study, definitions.profiles);
     view.screening.count = study->summary->profiles.count;
-    view.forms.count = study->summary->forms.count;
-    view.forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, view.forms.count);
-    for (size_t i = 0; i < view.forms.count; i++)
-        view.forms.items[i] = form_view_of(call, &study->summary->forms.items[i], definitions.forms[i]);
+    show_forms(call, study, definitions, &view);
     return view;
 }
 
@@ -117,7 +149,9 @@ static void get_read(struct evd_call *call) {
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     evd_reader_fetch(call);
     if (!evd_study_exists(state->study)) state->study = NULL;
-    if (state->study != NULL) state->definitions = definitions_want(call, state->study);
+    if (state->study == NULL) return;
+    state->definitions = definitions_want(call, state->study);
+    state->definitions.blinding = evd_blinding_read(call, state->study);
 }
 
 static void get_derive(struct evd_call *call) {
@@ -170,7 +204,12 @@ static void list_read(struct evd_call *call) {
     state->definitions = EVD_NEW_ARRAY(evd_call_arena(call), struct definitions, state->page.count);
     for (size_t i = 0; i < state->page.count; i++)
         state->definitions[i] = definitions_want(call, (const struct evd_study *)state->page.records[i]);
-    if (filtered) state->rules = evd_workflow_stage(evd_workflow_read(call), call->page.stage);
+    const struct evd_workflow *workflow = filtered ? evd_workflow_read(call) : NULL;
+    for (size_t i = 0; i < state->page.count; i++) {
+        if (workflow == NULL) workflow = evd_blinding_read(call, (const struct evd_study *)state->page.records[i]);
+        state->definitions[i].blinding = workflow;
+    }
+    if (filtered) state->rules = evd_workflow_stage(workflow, call->page.stage);
     if (state->rules == NULL) return;
     state->drafts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, state->page.count);
     for (size_t i = 0; state->rules->form != NULL && i < state->page.count; i++) {
@@ -199,12 +238,15 @@ static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
     const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
     int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
     if (!evd_stage_holds(rules, study, evd_call_arena(call))) return EVD_NONE_OF_pool_state;
+    const struct evd_profile_summary *screening = evd_screening_find(study, rules->settings->profile);
+    if (evd_screening_blinds(call->membership, screening, call->caller))
+        return rules->form == NULL && evd_screening_has_planned_votes(screening, rules->profile) ? EVD_POOL_READY
+                                                                                                 : EVD_POOL_IN_PROGRESS;
     if (result == EVD_SCREENING_EXCLUDED || (result == EVD_SCREENING_INCLUDED && rules->form == NULL))
         return EVD_POOL_READY;
     if (form != NULL && form->ready && (rules->profile == NULL || result == EVD_SCREENING_INCLUDED))
         return EVD_POOL_READY;
-    bool begun = evd_screening_find(study, rules->settings->profile)->votes.count > 0 ||
-                 (form != NULL && form->places > 0) ||
+    bool begun = screening->votes.count > 0 || (form != NULL && form->places > 0) ||
                  (state->drafts[at] != NULL && evd_draft_places(state->drafts[at]->content) > 0);
     for (size_t i = 0; i < summary->claims.count; i++)
         begun |= evd_uuid_equal(summary->claims.items[i].route_stage, call->page.stage);
