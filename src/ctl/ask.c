@@ -20,7 +20,11 @@ enum { WAIT_SECONDS = 60, FIRST_PAUSE_MS = 100, LARGEST_PAUSE_MS = 5000, MOST_PA
 /* Paths. */
 
 static const char *parameter(struct evd_ctl *ctl, struct evd_text name, const char *id) {
-    if (evd_text_equal(name, EVD_TEXT("project"))) return evd_ctl_id(ctl, EVD_CTL_OPTION_PROJECT);
+    if (evd_text_equal(name, EVD_TEXT("project")))
+        return id != NULL && !evd_ctl_verb_takes(ctl->verb, EVD_CTL_OPTION_PROJECT)
+                   ? id
+                   : evd_ctl_id(ctl, EVD_CTL_OPTION_PROJECT);
+    if (evd_text_equal(name, EVD_TEXT("investigator")) && id == NULL) return evd_ctl_id(ctl, EVD_CTL_OPTION_REVIEWER);
     if (evd_text_equal(name, EVD_TEXT("study")) && evd_ctl_verb_takes(ctl->verb, EVD_CTL_OPTION_STUDY))
         return evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY);
     if (evd_text_equal(name, EVD_TEXT("form")) && id == NULL) return evd_ctl_id(ctl, EVD_CTL_OPTION_FORM);
@@ -78,7 +82,7 @@ const char *evd_ctl_key(struct evd_ctl *ctl, const char *step) {
 
 struct evd_ctl_call evd_ctl_call_of(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *step) {
     struct evd_ctl_call call = {.method = evd_ctl_paths[path].method, .path = evd_ctl_path(ctl, path, id)};
-    if (evd_ctl_verb_takes(ctl->verb, EVD_CTL_OPTION_COMMAND_KEY) && strcmp(call.method, "POST") == 0)
+    if (evd_ctl_verb_takes(ctl->verb, EVD_CTL_OPTION_COMMAND_KEY) && strcmp(call.method, "GET") != 0)
         call.key = evd_ctl_key(ctl, step);
     return call;
 }

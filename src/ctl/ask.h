@@ -25,7 +25,7 @@ void evd_ctl_query(struct evd_buffer *path, const char *name, struct evd_text va
  */
 const char *evd_ctl_key(struct evd_ctl *ctl, const char *step);
 
-/** A call of a row of the table, of its method; with a key if that is POST and the verb takes --key (see evd_ctl_key
+/** A call of a row of the table, of its method; with a key if that is not GET and the verb takes --key (see evd_ctl_key
  * for `step`). */
 struct evd_ctl_call evd_ctl_call_of(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *step);
 

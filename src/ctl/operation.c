@@ -170,7 +170,8 @@ enum evd_ctl_exit evd_ctl_operation_tell(struct evd_ctl *ctl, struct evd_ctl_ans
     bool is_json = evd_ctl_print_json(ctl, answer);
     enum evd_ctl_exit status = EVD_CTL_DONE;
     if (!is_json) {
-        evd_ctl_show_object(ctl, answer->json, (const char *const[]){"report.columns", NULL});
+        evd_ctl_show_object(ctl, answer->json,
+                            (const char *const[]){"report.columns", "report.repeats.sentence", NULL});
         show_columns(answer->json, true);
         show_columns(answer->json, false);
     }
@@ -178,6 +179,9 @@ enum evd_ctl_exit evd_ctl_operation_tell(struct evd_ctl *ctl, struct evd_ctl_ans
         status = show_all_rows(ctl, id);
     else if (id != NULL && !has_status(answer, "running") && !is_json)
         status = show_first_rows(ctl, answer, id);
+    const char *repeated =
+        evd_ctl_member(json_object_get(json_object_get(answer->json, "report"), "repeats"), "sentence");
+    if (repeated[0] != '\0') evd_ctl_complain(ctl, "Warning: %s", repeated);
     if (status == EVD_CTL_DONE) status = end_of(ctl, answer);
     evd_ctl_answer_done(answer);
     return status;

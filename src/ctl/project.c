@@ -26,7 +26,8 @@ const struct evd_ctl_verb evd_ctl_verb_project_create = {
 };
 
 static enum evd_ctl_exit list_projects(struct evd_ctl *ctl) {
-    static const struct evd_ctl_column columns[] = {{"PROJECT", "id"}, {"NAME", "name"}, {"ROLES", "roles"}};
+    static const struct evd_ctl_column columns[] = {
+        {"PROJECT", "id"}, {"NAME", "name"}, {"ROLES", "roles"}, {"ARCHIVED", "archived"}};
     return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_PROJECTS, NULL, columns, sizeof columns / sizeof *columns);
 }
 

@@ -44,6 +44,10 @@ static void show_flow(struct evd_ctl *ctl, json_t *view) {
     }
     evd_ctl_show_table(ctl, rows, columns, sizeof columns / sizeof *columns);
     json_decref(rows);
+    const json_t *warnings = json_object_get(json_object_get(view, "flow"), "warnings");
+    for (size_t i = 0; i < json_array_size(warnings); i++)
+        if (json_is_string(json_array_get(warnings, i)))
+            evd_ctl_complain(ctl, "Warning: %s", json_string_value(json_array_get(warnings, i)));
 }
 
 static enum evd_ctl_exit get_flow(struct evd_ctl *ctl) {

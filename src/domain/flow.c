@@ -5,7 +5,9 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/records/json.h"
 
-enum { MAX_PARTS = 200, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
+#include <assert.h>
+
+enum { MAX_PARTS = 200, MAX_WARNINGS = 16, MAX_REPEAT_WARNINGS = 10, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
 enum column { DATABASES, OTHER_METHODS, COLUMNS };
 
 const char *const evd_flow_keys[] = {
@@ -53,7 +55,9 @@ struct evd_flow_tally {
     struct evd_arena *arena;
     struct evd_flow_count counts[EVD_FLOW_NONE];
     struct evd_buffer entries;
-    struct evd_uuid_map sources, studies_by_id;
+    struct evd_uuid_map sources, files, studies_by_id;
+    struct evd_text warnings[MAX_WARNINGS];
+    size_t warning_count;
     struct counted_study *studies;
     size_t study_count;
     bool is_importing;
@@ -64,6 +68,7 @@ struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena) {
     tally->arena = arena;
     evd_buffer_init(&tally->entries, arena, EVD_KIB);
     evd_uuid_map_init(&tally->sources, arena, EXPECTED_SOURCES);
+    evd_uuid_map_init(&tally->files, arena, EXPECTED_SOURCES);
     evd_uuid_map_init(&tally->studies_by_id, arena, EXPECTED_STUDIES);
     for (size_t i = 0; i < EVD_FLOW_NONE; i++) {
         tally->counts[i].key = evd_text_from(evd_flow_keys[i]);
@@ -154,11 +159,36 @@ void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_s
     add_unlisted(tally, counted, unusable, source->skipped);
 }
 
+bool evd_flow_counts_import(const struct evd_operation *import) {
+    return !import->dry_run && import->status.value != EVD_OPERATION_REFUSED && evd_uuid_is_nil(import->undone_by);
+}
+
+static void warn(struct evd_flow_tally *tally, struct evd_text sentence) {
+    assert(tally->warning_count < MAX_WARNINGS);
+    tally->warnings[tally->warning_count++] = sentence;
+}
+
+static void add_file(struct evd_flow_tally *tally, struct source *source, const struct evd_operation *import) {
+    if (source->is_ignored || import->report == NULL || evd_uuid_is_nil(import->report->file_digest)) return;
+    if (evd_uuid_map_get(&tally->files, import->report->file_digest) == NULL) {
+        evd_uuid_map_put(&tally->files, import->report->file_digest, source);
+    } else if (tally->warning_count < MAX_REPEAT_WARNINGS) {
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        evd_uuid_format(import->base.id, id);
+        struct evd_text name = source->name.size_bytes == 0 ? no_label : source->name;
+        warn(tally, evd_text_print(tally->arena,
+                                   "Import %s (" EVD_TEXT_FMT ") repeats an earlier file, so its records are counted "
+                                   "twice. Undo it, or give it the source type \"update\".",
+                                   id, EVD_TEXT_ARG(name)));
+    }
+}
+
 void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation) {
     if (operation->kind.value != EVD_OPERATION_IMPORT || operation->dry_run) return;
     struct source *source = source_of(tally, operation->base.id);
     if (source->name.size_bytes == 0) source->name = evd_text_copy(tally->arena, operation->source);
-    source->is_ignored |= operation->status.value == EVD_OPERATION_REFUSED || !evd_uuid_is_nil(operation->undone_by);
+    source->is_ignored |= !evd_flow_counts_import(operation);
+    add_file(tally, source, operation);
     tally->is_importing |= operation->status.value == EVD_OPERATION_RUNNING;
     if (operation->skip_refused) add_unlisted(tally, source, unusable, operation->refused);
     /* The first release stored no citations for matched rows. */
@@ -261,6 +291,32 @@ static int by_bytes(const void *a, const void *b) {
     return memcmp(a, b, sizeof(struct evd_flow_entry));
 }
 
+/* Do the numbers that were entered by hand fit the counted ones? Warns about each that does not. */
+static bool check_entered_counts(struct evd_flow_tally *tally) {
+    const struct evd_flow_count *counts = tally->counts;
+    int64_t pooled_reports = counts[EVD_FLOW_POOLED_REPORTS].n, reports = counts[EVD_FLOW_NEW_REPORTS].n;
+    const struct {
+        enum evd_flow_key key;
+        int64_t most;
+    } bounds[] = {
+        {EVD_FLOW_ADDITIONAL_REPORTS, reports == 0 ? 0 : reports - 1},
+        {EVD_FLOW_POOLED_STUDIES, pooled_reports > 0 && pooled_reports < counts[EVD_FLOW_TOTAL_STUDIES].n
+                                      ? pooled_reports
+                                      : counts[EVD_FLOW_TOTAL_STUDIES].n},
+        /* Earlier studies have a report each, even if nobody entered their number. */
+        {EVD_FLOW_POOLED_REPORTS, counts[EVD_FLOW_PREVIOUS_REPORTS].n > 0
+                                      ? counts[EVD_FLOW_TOTAL_REPORTS].n
+                                      : reports + counts[EVD_FLOW_PREVIOUS_STUDIES].n},
+    };
+    size_t before = tally->warning_count;
+    for (size_t i = 0; i < sizeof bounds / sizeof *bounds; i++)
+        if (counts[bounds[i].key].n > bounds[i].most)
+            warn(tally, evd_text_print(tally->arena, "%s: %lld were entered, but the other numbers allow at most %lld.",
+                                       definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
+                                       (long long)bounds[i].most));
+    return tally->warning_count == before;
+}
+
 struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
                                  struct evd_text *ret_entries) {
     struct evd_flow_count *counts = tally->counts;
@@ -280,8 +336,9 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     *ret_entries = evd_buffer_text(&tally->entries);
     int64_t unfinished = counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n +
                          counts[EVD_FLOW_OTHER_UNSCREENED].n + counts[EVD_FLOW_OTHER_UNASSESSED].n;
-    struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing &&
-                                        additional == counts[EVD_FLOW_ADDITIONAL_REPORTS].n,
+    bool is_consistent = check_entered_counts(tally);
+    struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
+                            .warnings = {tally->warnings, tally->warning_count},
                             .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},
                             .counts = {counts, EVD_FLOW_NONE},
                             .studies_digest = evd_flow_entries_digest(*ret_entries, tally->arena)};

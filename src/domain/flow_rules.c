@@ -1,5 +1,6 @@
 /* Where one study is in the PRISMA flow. */
 #include "evidenced/domain/flow.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 
 static bool is_same(const struct evd_profile *a, const struct evd_profile *b) {
@@ -30,7 +31,8 @@ static bool choose_next(struct evd_flow_rules *rules, const struct evd_workflow 
 
 bool evd_flow_rules_init(struct evd_flow_rules *rules, const struct evd_workflow *workflow,
                          const struct evd_profile *screening, const struct evd_profile *eligibility) {
-    *rules = (struct evd_flow_rules){.profiles = {{.head = screening}}, .count = screening == NULL ? 0 : 1};
+    *rules = (struct evd_flow_rules){
+        .workflow = workflow, .profiles = {{.head = screening}}, .count = screening == NULL ? 0 : 1};
     if (screening == NULL && !choose_next(rules, workflow, NULL, eligibility)) return false;
     rules->screens = rules->count > 0;
     if (eligibility != NULL) rules->profiles[rules->count++].head = eligibility;
@@ -52,16 +54,70 @@ static struct evd_flow_result screen(const struct evd_flow_profile *profile, con
     return result;
 }
 
-struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
-                                         struct evd_arena *arena) {
-    if (study->removed != NULL) return (struct evd_flow_result){EVD_FLOW_REMOVED, study->removed->reason};
+static bool has_votes(const struct evd_flow_profile *profile, const struct evd_study *study) {
+    return evd_screening_find(study, profile->head->base.id)->votes.count > 0;
+}
+
+/* Did a later profile that requires this one get the study through another stage, which does not? */
+static bool is_bypassed(const struct evd_flow_rules *rules, size_t at, const struct evd_study *study,
+                        const struct evd_position_facts *facts, struct evd_arena *arena) {
+    const struct evd_workflow *workflow = rules->workflow;
+    for (const struct evd_flow_profile *later = &rules->profiles[at + 1]; later < rules->profiles + rules->count;
+         later++) {
+        if (!has_votes(later, study) ||
+            !evd_position_counts(evd_position_for_profile(workflow, later->head->base.id, facts, arena)))
+            continue;
+        for (size_t i = 0; i < workflow->count; i++)
+            if (is_same(workflow->stages[i].profile, later->head) &&
+                evd_chain_contains(workflow, workflow->stages[i].settings, rules->profiles[at].head->base.id, arena))
+                return true;
+    }
+    return false;
+}
+
+/* The chain of a profile's stages may have profiles that were not chosen for the flow. */
+static struct evd_flow_result pass(const struct evd_flow_rules *rules, size_t at, const struct evd_study *study,
+                                   const struct evd_position_facts *facts, struct evd_arena *arena) {
+    const struct evd_flow_profile *profile = &rules->profiles[at];
+    bool is_full_text = at > 0 || !rules->screens;
+    enum evd_position position = evd_position_for_profile(rules->workflow, profile->head->base.id, facts, arena);
+    struct evd_flow_result result = {.key = EVD_FLOW_NOT_RETRIEVED};
+    if (position == EVD_POSITION_EXCLUDED) result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
+    if (position == EVD_POSITION_WAITING) result.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED;
+    if (evd_position_counts(position)) result = screen(profile, study, is_full_text, arena);
+    if (result.key != EVD_FLOW_INCLUDED && is_bypassed(rules, at, study, facts, arena))
+        return (struct evd_flow_result){.key = EVD_FLOW_INCLUDED};
+    return result;
+}
+
+/* Where the study would be if nobody had removed it. */
+static struct evd_flow_result follow(const struct evd_flow_rules *rules, const struct evd_study *study,
+                                     struct evd_arena *arena) {
+    struct evd_study present = *study;
+    present.removed = NULL;
+    const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, &present, arena);
     struct evd_flow_result result = {.key = rules->count == 0 ? EVD_FLOW_UNSCREENED : EVD_FLOW_INCLUDED};
     size_t at = 0;
-    if (rules->screens) result = screen(&rules->profiles[at++], study, false, arena);
+    if (rules->screens) result = pass(rules, at++, study, &facts, arena);
     if (result.key != EVD_FLOW_INCLUDED) return result;
-    if (study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED) result.key = EVD_FLOW_NOT_RETRIEVED;
+    if (facts.is_not_retrieved) result.key = EVD_FLOW_NOT_RETRIEVED;
     if (study->retrieval.value == EVD_RETRIEVAL_SOUGHT && at == rules->count) result.key = EVD_FLOW_UNASSESSED;
     while (at < rules->count && result.key == EVD_FLOW_INCLUDED)
-        result = screen(&rules->profiles[at++], study, true, arena);
+        result = pass(rules, at++, study, &facts, arena);
+    return result;
+}
+
+struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
+                                         struct evd_arena *arena) {
+    struct evd_flow_result result = follow(rules, study, arena);
+    if (study->removed == NULL) return result;
+    bool was_screened = false;
+    for (size_t i = 0; i < rules->count; i++)
+        was_screened |= has_votes(&rules->profiles[i], study);
+    if (!was_screened) return (struct evd_flow_result){EVD_FLOW_REMOVED, study->removed->reason};
+    if (result.key == EVD_FLOW_UNSCREENED)
+        return (struct evd_flow_result){EVD_FLOW_SCREENED_OUT, study->removed->reason};
+    if (result.key == EVD_FLOW_UNASSESSED || result.key == EVD_FLOW_INCLUDED)
+        return (struct evd_flow_result){EVD_FLOW_EXCLUDED, study->removed->reason};
     return result;
 }

@@ -15,6 +15,7 @@ struct evd_identity_holder evd_identity_holder_of(const struct evd_study *study,
                                          .fields = evd_study_row_fields(&row)};
     if (study->authors.size_bytes > 0)
         holder.author_key = evd_title_key(evd_text_cut(study->authors, AUTHOR_KEY_BYTES), arena);
+    if (study->removed != NULL) holder.merged_into = study->removed->merged_into;
     return holder;
 }
 

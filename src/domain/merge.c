@@ -134,6 +134,56 @@ static void store_screening(const struct evd_merge *merge, struct evd_profile_su
     evd_screening_apply(merge->primary, profile, NULL, merge->arena);
 }
 
+static bool has_merge_conflict(const struct evd_profile_summary *entry, const struct evd_screening_outcome *outcome) {
+    return entry->merge_conflict != NULL && evd_uuids_match(entry->merge_conflict->inputs, outcome->inputs);
+}
+
+static bool is_decided(const struct evd_screening_outcome *outcome) {
+    return outcome->final.value == EVD_SCREENING_INCLUDED || outcome->final.value == EVD_SCREENING_EXCLUDED;
+}
+
+/* Counting the joined votes would let the direction of the merge, or a chance majority, choose between the outcomes. */
+static struct evd_merge_conflict *conflict_after_merge(const struct evd_merge *merge,
+                                                       const struct evd_profile_summary *joined,
+                                                       const struct evd_profile_summary *from,
+                                                       const struct evd_profile *profile) {
+    const struct evd_profile_summary *own = evd_screening_find(merge->primary, from->profile);
+    const struct evd_screening_outcome *ours = evd_screening_evaluate(own, profile, merge->arena),
+                                       *theirs = evd_screening_evaluate(from, profile, merge->arena);
+    bool is_opposite = is_decided(ours) && is_decided(theirs) && ours->final.value != theirs->final.value;
+    bool is_inherited = has_merge_conflict(from, theirs) && !is_decided(theirs);
+    if (!is_opposite && !is_inherited && !has_merge_conflict(own, ours)) return NULL;
+    struct evd_merge_conflict *conflict = EVD_NEW(merge->arena, struct evd_merge_conflict);
+    if (has_merge_conflict(own, ours)) *conflict = *own->merge_conflict;
+    conflict->inputs = evd_screening_evaluate(joined, profile, merge->arena)->inputs;
+    EVD_LIST_PUT(merge->arena, conflict->duplicates, NULL, &merge->duplicate->base.id);
+    if (joined->adjudication != NULL && (is_opposite || is_inherited || !is_decided(ours)))
+        conflict->void_adjudication = joined->adjudication->decision;
+    return conflict;
+}
+
+/* The conflict lasts while a duplicate that may have caused it remains, and the votes still differ. */
+static struct evd_merge_conflict *conflict_after_split(const struct evd_merge *merge,
+                                                       const struct evd_profile_summary *rest,
+                                                       const struct evd_profile *profile) {
+    const struct evd_study *primary = merge->primary;
+    const struct evd_profile_summary *before = evd_screening_find(primary, profile->base.id);
+    if (!has_merge_conflict(before, evd_screening_evaluate(before, profile, merge->arena))) return NULL;
+    struct evd_merge_conflict conflict = {.inputs = evd_screening_evaluate(rest, profile, merge->arena)->inputs,
+                                          .void_adjudication = before->merge_conflict->void_adjudication};
+    for (size_t i = 0; i < before->merge_conflict->duplicates.count; i++)
+        if (evd_uuids_contain(primary->aliases, before->merge_conflict->duplicates.items[i]))
+            EVD_LIST_PUT(merge->arena, conflict.duplicates, NULL, &before->merge_conflict->duplicates.items[i]);
+    bool voted[EVD_END_OF_verdict] = {false};
+    for (size_t i = 0; i < rest->votes.count; i++)
+        voted[rest->votes.items[i].verdict.value] = true;
+    for (size_t i = 0; i < primary->superseded_votes.count; i++)
+        if (evd_uuid_equal(primary->superseded_votes.items[i].profile, profile->base.id))
+            voted[primary->superseded_votes.items[i].vote->verdict.value] = true;
+    bool lasts = conflict.duplicates.count > 0 && voted[EVD_VERDICT_INCLUDE] && voted[EVD_VERDICT_EXCLUDE];
+    return lasts ? evd_arena_copy(merge->arena, &conflict, sizeof conflict) : NULL;
+}
+
 static void merge_screening(struct evd_merge *merge, const struct evd_profile_summary *from,
                             const struct evd_profile *profile) {
     struct evd_profile_summary entry = *evd_screening_find(merge->primary, from->profile);
@@ -144,6 +194,7 @@ static void merge_screening(struct evd_merge *merge, const struct evd_profile_su
         entry.adjudicated_inputs = from->adjudicated_inputs;
         entry.adjudicators = from->adjudicators;
     }
+    entry.merge_conflict = conflict_after_merge(merge, &entry, from, profile);
     entry.revealed |= from->revealed;
     store_screening(merge, &entry, profile);
 }
@@ -153,7 +204,12 @@ static void split_screening(const struct evd_merge *merge, const struct evd_prof
     struct evd_profile_summary entry = *evd_screening_find(merge->primary, from->profile);
     for (size_t i = 0; i < from->votes.count; i++)
         withdraw_vote(merge, &entry, &from->votes.items[i]);
-    if (is_same_vote(entry.adjudication, from->adjudication)) {
+    const struct evd_merge_conflict *conflict = entry.merge_conflict;
+    entry.merge_conflict = conflict_after_split(merge, &entry, profile);
+    bool settled_the_merge = conflict != NULL && entry.merge_conflict == NULL && entry.adjudication != NULL &&
+                             !evd_uuid_equal(entry.adjudication->decision, conflict->void_adjudication) &&
+                             evd_uuids_match(entry.adjudicated_inputs, conflict->inputs);
+    if (settled_the_merge || is_same_vote(entry.adjudication, from->adjudication)) {
         entry.adjudication = NULL;
         entry.adjudicated_inputs = entry.adjudicators = (struct evd_uuids){0};
     }

@@ -90,6 +90,9 @@ static enum evd_screening_result result_of(const struct evd_vote *vote) {
 }
 
 static bool is_adjudicated(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    if (entry->merge_conflict != NULL && entry->adjudication != NULL &&
+        evd_uuid_equal(entry->adjudication->decision, entry->merge_conflict->void_adjudication))
+        return false;
     size_t counted = 0;
     for (size_t i = 0; i < entry->votes.count; i++) {
         if (!evd_vote_counts(&entry->votes.items[i], profile)) continue;
@@ -121,6 +124,8 @@ struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_su
             outcome->inputs.items[outcome->inputs.count++] = entry->votes.items[i].decision;
     evd_uuids_sort(outcome->inputs);
     enum evd_screening_result candidate = candidate_of(entry, profile, outcome);
+    if (entry->merge_conflict != NULL && evd_uuids_match(outcome->inputs, entry->merge_conflict->inputs))
+        candidate = EVD_SCREENING_CONFLICT;
     outcome->final = outcome->candidate = evd_name_of(candidate);
     if (is_adjudicated(entry, profile)) {
         outcome->final = evd_name_of(result_of(entry->adjudication));

@@ -32,6 +32,10 @@ static struct evd_text keep(const struct evd_matcher *matcher, struct evd_text t
     return text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(matcher->holders.arena, text);
 }
 
+static void add_alias(struct evd_matcher *matcher, evd_uuid alias, evd_uuid primary) {
+    evd_uuid_map_put(&matcher->primaries, alias, evd_arena_copy(matcher->holders.arena, &primary, sizeof primary));
+}
+
 static struct candidate *stored_candidate(struct evd_matcher *matcher, const struct evd_identity_holder *holder) {
     struct candidate *study = evd_uuid_map_get(&matcher->stored, holder->study);
     if (study != NULL) return study;
@@ -42,6 +46,7 @@ static struct candidate *stored_candidate(struct evd_matcher *matcher, const str
     study->keys.title_signs = keep(matcher, holder->title_signs);
     study->keys.author_key = keep(matcher, holder->author_key);
     evd_uuid_map_put(&matcher->stored, holder->study, study);
+    if (!evd_uuid_is_nil(holder->merged_into)) add_alias(matcher, holder->study, holder->merged_into);
     return study;
 }
 
@@ -84,10 +89,6 @@ void evd_matcher_load_repeat(struct evd_matcher *matcher, const struct evd_study
                                .has_variants = fingerprint->has_variants});
 }
 
-static void add_alias(struct evd_matcher *matcher, evd_uuid alias, evd_uuid primary) {
-    evd_uuid_map_put(&matcher->primaries, alias, evd_arena_copy(matcher->holders.arena, &primary, sizeof primary));
-}
-
 void evd_matcher_load_merges(struct evd_matcher *matcher, const struct evd_study *study) {
     if (evd_study_is_merged(study) && evd_uuid_map_get(&matcher->primaries, study->base.id) == NULL)
         add_alias(matcher, study->base.id, study->removed->merged_into);
@@ -103,6 +104,13 @@ static evd_uuid primary_of(const struct evd_matcher *matcher, const struct candi
         id = *primary;
     }
     return id;
+}
+
+/* A primary shares the identifiers that it took from its aliases. */
+static bool is_one_study(const struct evd_matcher *matcher, const struct holder *first) {
+    for (const struct holder *holder = first->next; holder != NULL; holder = holder->next)
+        if (!evd_uuid_equal(primary_of(matcher, holder->study), primary_of(matcher, first->study))) return false;
+    return true;
 }
 
 /* Those of the record's identifiers in `among` whose holder is merged with the study. */
@@ -168,7 +176,7 @@ static size_t search_holders(struct search *search, const struct evd_matcher *ma
         enum evd_title_match agreement = compare(matcher, record, holder->study, field);
         count++;
         if (agreement == EVD_TITLE_DIFFERENT || (agreement == EVD_TITLE_MISSING && needs_title)) continue;
-        if (agreement == EVD_TITLE_MISSING && first->next != NULL) {
+        if (agreement == EVD_TITLE_MISSING && !is_one_study(matcher, first)) {
             search->ambiguous |= field;
             continue;
         }

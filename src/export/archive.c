@@ -117,6 +117,9 @@ static const struct data_set project_sets[] = {
     {"outcomes.csv", &evd_source_outcomes, "versioned", false},
     {"screening.csv", &evd_source_screening, "versioned", false},
     {"references.csv", &evd_source_references, "currentOnly", false},
+    {"sources.csv", &evd_source_import_sources, "currentOnly", false},
+    {"retrieval.csv", &evd_source_retrieval, "currentOnly", false},
+    {"external-steps.csv", &evd_source_external_steps, "currentOnly", false},
     {"people.csv", &people_source, "currentOnly", false},
     {"manifest.json", &manifest_source, "currentOnly", false},
 };

@@ -166,7 +166,10 @@ static void run_derive(struct evd_call *call) {
         evd_lease_renew(call, run->open);
     operation->next_batch++;
     operation->state = encode_state(call, run->plan, run->step.state);
-    EVD_REPLACE_RECORD(call, operation, operation);
+    if (run->plan->leaves_no_record && operation->phase.value == EVD_PHASE_SETTLED)
+        EVD_DELETE_RECORD(call, operation, operation);
+    else
+        EVD_REPLACE_RECORD(call, operation, operation);
     evd_step_of(call)->pause_ms = run->step.pause_ms;
     evd_step_of(call)->after = evd_operation_stand_of(operation);
 }

@@ -167,6 +167,7 @@ bool evd_running_settle(struct evd_running *running) {
         observer->stepped(observer->self, &running->driven, running->step.command, code);
     if (code == EVD_OK) return go_on(running);
     if (code == EVD_NOT_FOUND && running->may_be_missing && !running->is_known) return is_missing(running);
+    if (code == EVD_NOT_FOUND && running->driven.plan != NULL && running->driven.plan->leaves_no_record) return true;
     if (code == EVD_STALE_BASE && running->need == EVD_RUNNING_NEEDS_STEP)
         running->need = EVD_RUNNING_NEEDS_LOOK;
     else if (!evd_outcome_entry_of(code)->retryable)

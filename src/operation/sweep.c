@@ -9,7 +9,7 @@
 enum { DEFERRED_PAUSE_MS = 5000, MOST_HALVINGS = 16 };
 
 static size_t key_count(const struct evd_scan *scan) {
-    return evd_index_of(scan->index)->path_count - scan->equal_count;
+    return scan->all_of != 0 ? 0 : evd_index_of(scan->index)->path_count - scan->equal_count;
 }
 
 static const struct evd_field *key_field(const struct evd_scan *scan, size_t key) {

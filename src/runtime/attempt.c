@@ -257,12 +257,30 @@ static bool came_first(enum evd_store_status status) {
     return status == EVD_STORE_CONFLICT || status == EVD_STORE_DUPLICATE;
 }
 
+static bool writes_to_project(const struct evd_call *call) {
+    for (size_t i = 0; i < call->writes->count; i++) {
+        evd_collection in = call->writes->items[i].key.in;
+        if (in < EVD_COLLECTION_OUTSIDE || in == EVD_IN_PROJECT_CHECK) return true;
+    }
+    return false;
+}
+
+/* A job may have listed a project before its deletion, and would leave records behind. Most runs write nothing. */
+static void stop_job_of_deleted_project(struct evd_call *call) {
+    const struct evd_project_deletion *deletion;
+    if (!call->command->of_service || !evd_uuid_is_nil(call->ids.operation) || !writes_to_project(call)) return;
+    EVD_WANT(call, PROJECT_DELETION, call->ids.project, &deletion);
+    evd_reader_fetch(call);
+    if (deletion != NULL) evd_attempt_settle(call, evd_outcome_of(EVD_NOT_FOUND));
+}
+
 /* Derives and commits; true when another commit came first. */
 static bool take_effect(struct evd_call *call) {
     if (!begin_writing(call)) return false;
     call->effects = (struct evd_call_effects){0};
     call->command->derive(call);
     if (call->effects.flush != NULL) call->effects.flush(call);
+    stop_job_of_deleted_project(call);
     if (is_ledgered(call) && !call->parts.more) write_ledger(call);
     if (!is_ledgered(call)) evd_audit_unledgered(call);
     enum evd_store_status status = commit_checked(call);

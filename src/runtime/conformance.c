@@ -7,7 +7,7 @@
  *   - a command on a study writes that Study (CR-1) and no per-project or per-form record (CR-2)
  *   - a command on exposures writes exposures and nothing else; a command of the fleet its own records
  *   - a command on a draft writes drafts and nothing else; a refusal writes copies of drafts and nothing else
- *   - evidence and the ledger are never replaced or deleted
+ *   - evidence and the ledger are never replaced or deleted, except with their project
  *   - no key is written twice, and every replaced record was read
  */
 #include "evidenced/records/bson.h"
@@ -159,7 +159,7 @@ static bool is_append_only(evd_collection in) {
 static void check_write(struct evd_call *call, const struct sought *written, const struct evd_write *write) {
     struct checking checking = {.call = call, .written = written, .write = write};
     check_scope(call, write);
-    if (write->before.size_bytes > 0 && is_append_only(write->key.in))
+    if (write->before.size_bytes > 0 && is_append_only(write->key.in) && !call->writes->erases)
         violated(call, "an append-only record is replaced or deleted", type_of(write)->name);
     if (write->kind == EVD_DELETE) return;
     if (write->kind == EVD_REPLACE) checking.before = decode(call, type_of(write), write->before);

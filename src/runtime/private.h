@@ -79,6 +79,7 @@ struct evd_reads {
 struct evd_writes {
     struct evd_write *items;
     size_t count, capacity;
+    bool erases; /* a deleted project, append-only records included */
 };
 
 /** Begin reading through txn; leaves by jumping to escape. */

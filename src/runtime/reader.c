@@ -109,11 +109,11 @@ static void *record_of(struct evd_call *call, size_t at) {
     return entry->record;
 }
 
-void evd_reader_want(struct evd_call *call, evd_collection in, evd_uuid id, void *slot) {
+static void want_key(struct evd_call *call, struct evd_key key, void *slot) {
     struct evd_reads *reads = call->reads;
     set_slot(slot, NULL);
-    if (evd_uuid_is_nil(id)) return;
-    size_t entry = add_entry(call, key_of(call, in, id));
+    if (evd_uuid_is_nil(key.id)) return;
+    size_t entry = add_entry(call, key);
     if (entry < reads->fetched) {
         set_slot(slot, record_of(call, entry));
         return;
@@ -126,6 +126,15 @@ void evd_reader_want(struct evd_call *call, evd_collection in, evd_uuid id, void
         reads->slot_capacity *= 2;
     }
     reads->slots[reads->slot_count++] = (struct evd_read_slot){.slot = slot, .entry = entry};
+}
+
+void evd_reader_want(struct evd_call *call, evd_collection in, evd_uuid id, void *slot) {
+    want_key(call, key_of(call, in, id), slot);
+}
+
+void evd_reader_want_project(struct evd_call *call, evd_uuid project, const struct evd_project **slot) {
+    assert(call->command->outside);
+    want_key(call, (struct evd_key){.project = project, .id = project, .in = EVD_IN_PROJECT}, slot);
 }
 
 static void lend(struct evd_call *call, struct evd_read_definition *lent) {
@@ -236,8 +245,10 @@ void evd_reader_audit_indexes(struct evd_call *call, struct evd_index_audit *aud
 void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *ret_records, size_t *ret_count) {
     struct evd_reads *reads = call->reads;
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_range range = {.index = evd_index_of(scan->index),
-                              .project = evd_collection_project(evd_index_of(scan->index)->on, call->ids.project),
+    const struct evd_index by_id = {.on = scan->all_of};
+    const struct evd_index *index = scan->all_of != 0 ? &by_id : evd_index_of(scan->index);
+    struct evd_range range = {.index = index,
+                              .project = evd_collection_project(index->on, call->ids.project),
                               .equal = scan->equal,
                               .equal_count = scan->equal_count,
                               .after = scan->after,

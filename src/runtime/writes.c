@@ -58,6 +58,27 @@ void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const
     *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = key, .before = read->image, .was_read = true};
 }
 
+size_t evd_writes_erase(struct evd_call *call, evd_collection in, size_t limit, evd_uuid *after) {
+    assert(in < EVD_COLLECTION_OUTSIDE && evd_reader_has(call, EVD_IN_PROJECT_DELETION, call->ids.project));
+    const struct evd_range range = {.index = &(struct evd_index){.on = in},
+                                    .project = call->ids.project,
+                                    .after = evd_uuid_is_nil(*after) ? NULL : &(struct evd_value){0},
+                                    .after_id = *after,
+                                    .limit = limit};
+    struct evd_key *keys = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_key, limit);
+    struct evd_image *images = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_image, limit);
+    size_t count = 0;
+    struct evd_store_result result = evd_txn_scan(call->reads->txn, &range, keys, images, &count);
+    if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
+    call->writes->erases = true;
+    for (size_t i = 0; i < count; i++) {
+        *after = keys[i].id;
+        if (in == EVD_IN_OPERATION && evd_uuid_equal(keys[i].id, call->ids.operation)) continue;
+        *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = keys[i], .before = images[i], .was_read = true};
+    }
+    return count;
+}
+
 void evd_writes_replace(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
     struct evd_key key = key_of(call, type, record);
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);

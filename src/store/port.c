@@ -111,6 +111,7 @@ struct evd_store_result evd_txn_scan(struct evd_txn *txn, const struct evd_range
     assert(txn->phase == EVD_TXN_READING && range->limit >= 1);
     assert(range->index != NULL && range->equal_count <= range->index->path_count);
     assert(range->equal_count == 0 || range->equal != NULL);
+    assert(range->index->path_count > 0 || !range->descending);
     struct evd_store_result result = store->adapter->txn_scan(txn, range, ret_keys, ret_images, &found);
     if (result.status == EVD_STORE_OK) *ret_count = found;
     if (store->observer != NULL) store->observer(store->observer_self, "scan", range->index->on, found);

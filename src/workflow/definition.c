@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/position.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/operation_view.h"
 
 struct evd_head *evd_head_read(struct evd_call *call, evd_uuid id) {
@@ -45,6 +46,15 @@ void evd_head_write(struct evd_call *call, const struct evd_head *head) {
 
 evd_uuid evd_definition_event_id(evd_uuid project, evd_uuid head, int64_t version) {
     return evd_made_id("definitionEvent", project, head, (uint64_t)version);
+}
+
+void evd_form_unbind(struct evd_call *call, const struct evd_form *before, evd_uuid stage) {
+    struct evd_form *form = EVD_CHANGE(call, form, before);
+    for (size_t i = 0; i < form->bound_stages.count; i++)
+        if (evd_uuid_equal(form->bound_stages.items[i], stage))
+            EVD_LIST_PUT(evd_call_arena(call), form->bound_stages, &form->bound_stages.items[i], NULL);
+    form->binding_seq++;
+    EVD_REPLACE_RECORD(call, form, form);
 }
 
 void evd_definition_event_write(struct evd_call *call, const struct evd_record *head,

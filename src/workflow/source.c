@@ -1,6 +1,9 @@
 #include "evidenced/workflow/source.h"
 
+#include "evidenced/base/clock.h"
+#include "evidenced/domain/flow.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 
 const struct evd_parameter evd_parameter_source_type = {
@@ -9,13 +12,68 @@ const struct evd_parameter evd_parameter_source_type = {
     .values =
         (const char *const[]){"database", "register", "website", "organisation", "citationSearch", "update", NULL}};
 
-void evd_source_record_import(struct evd_call *call) {
+enum { DIGEST_STEP_BYTES = 4 << 20, MOST_EARLIER_IMPORTS = 100, DATE_BYTES = 10 };
+
+evd_uuid evd_source_file_digest(const struct evd_call *call, struct evd_text sheet) {
+    struct evd_sha256_running running;
+    evd_sha256_begin(&running);
+    for (size_t at = 0; at < call->body.size_bytes; at += DIGEST_STEP_BYTES) {
+        size_t left_bytes = call->body.size_bytes - at;
+        evd_sha256_add(&running, call->body.bytes + at,
+                       left_bytes < DIGEST_STEP_BYTES ? left_bytes : DIGEST_STEP_BYTES);
+        evd_call_evict_body(call);
+    }
+    struct evd_sha256 digest = evd_sha256_so_far(&running);
+    const struct evd_text parts[] = {{(const char *)digest.bytes, sizeof digest.bytes}, sheet};
+    return evd_uuid_derive("importedFile", parts, sheet.size_bytes > 0 ? 2 : 1);
+}
+
+/* Each import names the one that counted when it began, so undone ones can be passed over. */
+void evd_file_history_read(struct evd_call *call, struct evd_file_history *history) {
+    evd_uuid id = history->latest == NULL ? evd_uuid_nil() : history->latest->operation;
+    for (size_t i = 0; i < MOST_EARLIER_IMPORTS && !evd_uuid_is_nil(id) && history->counted == NULL; i++) {
+        const struct evd_operation *import;
+        const struct evd_import_source *source;
+        EVD_WANT(call, OPERATION, id, &import);
+        EVD_WANT(call, IMPORT_SOURCE, id, &source);
+        evd_reader_fetch(call);
+        if (import == NULL || import->report == NULL) return;
+        if (evd_flow_counts_import(import) && (source == NULL || source->type.value != EVD_FROM_UPDATE))
+            history->counted = import;
+        id = import->report->repeats == NULL ? evd_uuid_nil() : import->report->repeats->operation;
+    }
+}
+
+static struct evd_earlier_import *describe(const struct evd_operation *import, bool is_update,
+                                           struct evd_arena *arena) {
+    char time[EVD_TIME_TEXT_BYTES + 1];
+    evd_time_format(import->requested_at, time);
+    const struct evd_earlier_import earlier = {
+        .operation = import->base.id,
+        .requested_at = import->requested_at,
+        .sentence = evd_text_print(arena, "The same file was already imported on %.*s.%s", DATE_BYTES, time,
+                                   is_update ? ""
+                                             : " With both imports, the PRISMA flow counts its records twice. Keep one "
+                                               "of them, or give one the source type \"update\".")};
+    return evd_arena_copy(arena, &earlier, sizeof earlier);
+}
+
+void evd_source_record_import(struct evd_call *call, const struct evd_file_history *history,
+                              struct evd_import_report *report) {
     struct evd_argument type = evd_call_argument(call, &evd_parameter_source_type);
-    if (type.count == 0) return;
-    struct evd_import_source source = {.base.id = call->made,
-                                       .type = evd_name_of(evd_names_find(&evd_names_source_type, type.texts[0])),
-                                       .at = call->now_ms};
-    EVD_INSERT_RECORD(call, import_source, &source);
+    struct evd_import_source source = {.base.id = call->made, .at = call->now_ms};
+    if (type.count > 0) {
+        source.type = evd_name_of(evd_names_find(&evd_names_source_type, type.texts[0]));
+        EVD_INSERT_RECORD(call, import_source, &source);
+    }
+    report->file_digest = history->digest;
+    if (history->counted != NULL)
+        report->repeats = describe(history->counted, source.type.value == EVD_FROM_UPDATE, evd_call_arena(call));
+    if (call->options.dry_run) return;
+    struct evd_imported_file file = {.base.id = history->digest};
+    if (history->latest != NULL) file = *history->latest;
+    file.operation = call->made;
+    EVD_PUT_RECORD(call, imported_file, &file);
 }
 
 void evd_source_record_batch(struct evd_call *call, int64_t skipped) {

@@ -9,6 +9,7 @@
 #include "../support/merging.h"
 #include "../support/publishing.h"
 #include "../support/reconciling.h"
+#include "../support/review.h"
 #include "../support/screening.h"
 #include "../support/typist.h"
 
@@ -69,6 +70,7 @@ static void pin_projects(void) {
     char body[200], member[EVD_UUID_TEXT_BYTES + 1];
     house.project = id_in(pin(&evd_command_create_project, none, house.admin, "{\"name\":\"P\"}",
                               "get commandLedger 1\n"
+                              "get projectDeletion 1\n"
                               "insert project 1\n"
                               "insert membership 1\n"
                               "insert commandLedger 1\n"
@@ -100,7 +102,7 @@ static void pin_projects(void) {
         struct reply reply = pin(&evd_command_set_member, ids, house.admin, body, again[i]);
         reply_done(&reply);
     }
-    pin_view(&evd_command_list_projects, none, person(1), "scan ownProject 1\n");
+    pin_view(&evd_command_list_projects, none, person(1), "scan ownProject 1\nget project 1\n");
     pin_view(&evd_command_get_project, ids, person(1), "get project 1\nget membership 1\n");
     pin_view(&evd_command_list_members, ids, house.admin, "get membership 1\nscan membership 2\nget person 2\n");
 }
@@ -512,6 +514,60 @@ static bool is_pinned(const struct evd_command *command) {
     return false;
 }
 
+#define DELETION_READS                                                                                                 \
+    "get membership 1\nget commandLedger 1\nget form 1\nget stage 1\nget formDraft 1\nget profile 1\nget stageTotals " \
+    "1\nscan stage 3\nget settingsVersion 3\nget stagePool 3\nget form 1\n"
+#define DELETION_BEGINS                                                                                                \
+    "get project 1\nscan study 0\ninsert commandLedger 1\ninsert operation 1\ninsert openOperation 1\ninsert intent "  \
+    "1\n"
+
+static void pin_deletions(void) {
+    char body[300], id[EVD_UUID_TEXT_BYTES + 1];
+    house_furnish(&house, 1, 2);
+    struct evd_ids ids = {.project = house.project}, session = session_ids(&house);
+    struct evd_ids stage = ids, profile = ids, form = ids;
+    stage.stage =
+        id_in(ask_ok(&house, &evd_command_create_stage, ids, house.admin, command_id(20001), "{\"name\":\"S\"}"), "id");
+    profile.profile = id_in(ask_ok(&house, &evd_command_create_profile, ids, house.admin, command_id(20002),
+                                   "{\"name\":\"P\",\"definition\":{\"agreement\":{\"mode\":\"single\"}}}"),
+                            "id");
+    form.form = id_in(ask_ok(&house, &evd_command_create_form, ids, house.admin, command_id(20003),
+                             "{\"name\":\"F\",\"capacity\":{\"target\":1},\"questions\":[{\"id\":\"q\",\"label\":\"Q\","
+                             "\"kind\":\"text\"}]}"),
+                      "id");
+    pin_view(&evd_command_delete_stage, stage, house.admin,
+             DELETION_READS "get ownership 1\nscan study 0\nscan poolEvent 0\nscan changeRequest 0\n" DELETION_BEGINS
+                            "replace stage 1\n");
+    pin_view(&evd_command_delete_profile, profile, house.admin, DELETION_READS DELETION_BEGINS "replace profile 1\n");
+    pin_view(&evd_command_delete_form, form, house.admin, DELETION_READS DELETION_BEGINS "replace form 1\n");
+    operations_finish(&house);
+
+    evd_uuid_format(house.stage, id);
+    (void)snprintf(body, sizeof body,
+                   "{\"stage\":\"%s\",\"formVersion\":1,\"baseVersion\":null,\"holder\":\"%s\",\"writeSeq\":1,"
+                   "\"content\":{\"answers\":[{\"question\":\"q1\",\"value\":\"a\",\"baseRevision\":null}]}}",
+                   id, id);
+    struct asked *typed = asked_new(&house, &evd_command_put_draft, session, person(1), evd_uuid_nil(), body);
+    asked_call(typed)->conditions.if_none_match = EVD_TEXT("*");
+    asked_go(typed);
+    (void)id_in(asked_end(typed), "sessionId");
+    review_roles(&house, 1, "[]");
+    session.investigator = person(1);
+    pin_view(&evd_command_discard_abandoned_draft, session, house.admin,
+             "get membership 2\nget commandLedger 1\nget form 1\nget study 1\nget formSession 1\nget sessionDraft 1\n"
+             "insert commandLedger 1\ninsert draftEvent 1\nreplace sessionDraft 1\n");
+
+    (void)id_in(ask_ok(&house, &evd_command_set_enrolment, ids, house.admin, command_id(20004), "{\"enrolled\":false}"),
+                "id");
+    pin_view(
+        &evd_command_delete_project, ids, house.admin,
+        "get project 1\nget membership 1\nget knownProject 1\nget projectDeletion 1\nscan openOperation 0\n"
+        "scan membership 10\nget ownProject 10\ninsert commandLedger 1\ninsert operation 1\ninsert openOperation 1\n"
+        "insert projectDeletion 1\ndelete project 1\ndelete membership 10\ndelete knownProject 1\ndelete ownProject "
+        "9\n");
+    pin_view(&evd_command_get_project_deletion, ids, house.admin, "get projectDeletion 1\n");
+}
+
 START_TEST(the_store_calls_of_every_command_are_these) {
     size_t count;
     const struct evd_command *const *table = evd_command_table(&count);
@@ -529,6 +585,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     publishing_run_all(&house, screening_run_all(&house, mark_pinned), mark_pinned);
     merging_run_all(&house, mark_pinned);
     reconciling_run_all(&house, mark_pinned);
+    pin_deletions();
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(is_pinned(table[i]), "the budget of %s is nowhere", table[i]->name);
     house_close(&house);

@@ -9,6 +9,7 @@
 #include "../support/merging.h"
 #include "../support/publishing.h"
 #include "../support/reconciling.h"
+#include "../support/review.h"
 #include "../support/screening.h"
 #include "../support/scripted_store.h"
 #include "../support/shared.h"
@@ -227,6 +228,9 @@ static void type(void) {
     on_draft(&right, &evd_command_discard_draft, 124);
     put(&right, "q1", "once more", NULL);
     ask_for(&evd_command_release_draft, ids, house.admin, 123, NULL);
+    left.ids.investigator = person(3);
+    review_roles(&house, 3, "[]");
+    ask_for(&evd_command_discard_abandoned_draft, left.ids, house.admin, 125, NULL);
 }
 
 static void import(void) {
@@ -248,6 +252,32 @@ static void import(void) {
     free(csv);
 }
 
+static evd_uuid create(const struct evd_command *command, evd_uuid project, unsigned key, const char *body) {
+    struct reply reply =
+        ask_ok(&house, command, (struct evd_ids){.project = project}, house.admin, command_id(key), body);
+    evd_uuid id = imports_id(&reply, "id");
+    reply_done(&reply);
+    return id;
+}
+
+static void delete (void) {
+    evd_uuid project = create(&evd_command_create_project, evd_uuid_nil(), 900001, "{\"name\":\"P\"}");
+    struct evd_ids ids = {.project = project}, stage = ids, profile = ids, form = ids;
+    stage.stage = create(&evd_command_create_stage, project, 900002, "{\"name\":\"S\"}");
+    profile.profile = create(&evd_command_create_profile, project, 900003,
+                             "{\"name\":\"P\",\"definition\":{\"agreement\":{\"mode\":\"single\"}}}");
+    form.form = create(&evd_command_create_form, project, 900004,
+                       "{\"name\":\"F\",\"capacity\":{\"target\":1},"
+                       "\"questions\":[{\"id\":\"q\",\"label\":\"Q\",\"kind\":\"text\"}]}");
+    ask_for(&evd_command_delete_stage, stage, house.admin, 900005, NULL);
+    ask_for(&evd_command_delete_profile, profile, house.admin, 900006, NULL);
+    ask_for(&evd_command_delete_form, form, house.admin, 900007, NULL);
+    operations_finish(&house);
+    (void)create(&evd_command_set_enrolment, project, 900008, "{\"enrolled\":false}");
+    ask_for(&evd_command_delete_project, ids, house.admin, 900009, NULL);
+    view(&evd_command_get_project_deletion, ids, house.admin);
+}
+
 START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_and_succeeds_next) {
     size_t count;
     const struct evd_command *const *table = evd_command_table(&count);
@@ -261,6 +291,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     publishing_run_all(&house, screening_run_all(&house, NULL), NULL);
     merging_run_all(&house, NULL);
     reconciling_run_all(&house, NULL);
+    delete ();
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);
     (void)printf("memory: %zu commands, %lu calls, %lu without memory\n", count, runs, failures);

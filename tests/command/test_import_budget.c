@@ -61,9 +61,11 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
     expect_calls("CreateImport", "get membership 1\n"
                                  "get commandLedger 1\n"
                                  "get stagedUpload 1\n"
+                                 "get importedFile 1\n"
                                  "insert commandLedger 1\n"
                                  "insert operation 1\n"
                                  "insert importBatch 1\n"
+                                 "insert importedFile 1\n"
                                  "insert openOperation 1\n");
     imports_run(&imports);
     expect_view(&evd_command_get_operation, ids, "get membership 1\nget operation 1\nget openOperation 1\n");

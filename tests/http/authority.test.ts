@@ -100,6 +100,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
   [['admin'], ['listAuditLog', 'reopenProject', 'setEnrolment']],
+  [['admin'], ['deleteProject', 'deleteStage', 'deleteProfile', 'deleteForm', 'discardAbandonedDraft']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getIntegrity']],
   [['reviewer'], ['listRequestedReviews']],
   [['admin'], ['releaseClaim', 'openBatch', 'listPoolEvents', 'getPoolHistory', 'createProfile', 'editProfile', 'publishProfile']],
@@ -126,6 +127,7 @@ for (const role of ['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observe
       const { operationId } = operation;
       if (operationId === 'createProject') continue; // by scope: below
       if (path.startsWith('/v1/operator/')) continue; // NotFound for every role
+      if (operationId === 'getProjectDeletion') continue; // for its requester alone: deletion.test.ts
       const allowed = mayCall.get(operationId);
       assert.ok(allowed !== undefined, `${operationId} is not in the table`);
       const { problem, text, status } = await person.ask(method.toUpperCase(), review.filled(path, ids), exampleOf(operation));

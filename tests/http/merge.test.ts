@@ -7,6 +7,7 @@ import { fileOf } from './support/bulk.js';
 import { newKey, type Caller, type Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { expectFlow, importCsv } from './support/flow.js';
 import { choose, reconcile, start, taskPath } from './support/gold.js';
 import { answers, find, merge, operate, paper, read, split } from './support/merging.js';
 import { Review } from './support/review.js';
@@ -107,6 +108,39 @@ test('votes combine, and splits in any order return them', async () => {
   assert.deepEqual([await outcomes(), await conflicts()], [original, [b]]);
   assert.equal((await screening.next(ada)).study, c);
   assert.match(await refused('StudyBusy', `${a}/merge`, { into: c }), /claim/);
+  await verified(review);
+});
+
+test('opposite outcomes of one reviewer become a conflict, and the primary borrows what it lacks until the split', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer'), only = { abstract: 'It helps.', doi: '10.1000/walk', pmid: '42' };
+  await review.addStudies([paper(1), { ...paper(1), ...only }]);
+  const [a, b] = review.studies as [string, string], screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await body(screening.decide(ada, a, 'exclude'));
+  await body(screening.decide(ada, b, 'include'));
+  await body(ada.post(`${review.path}/studies/${b}/retrieval`, { status: 'notRetrieved' }));
+  const borrowed = async () => { const { abstract, doi, pmid, retrieval } = await read(review, `studies/${a}`); return { abstract, doi, pmid, retrieval }; };
+  const original = await borrowed();
+  await merge(review, b, a);
+  assert.deepEqual(await borrowed(), { ...only, retrieval: 'notRetrieved' });
+  await expectFlow(review, { dbr_awaiting_screening: 1, records_excluded: 0 });
+  assert.equal((await importCsv(review, `doi\n${only.doi}\n`, '?dryRun=true')).counts.matched, 1);
+  const [conflict] = await screening.conflicts();
+  await body(screening.adjudicate(review.admin, conflict!, 'include'));
+  await expectFlow(review, { dbr_notretrieved_reports: 1 });
+  await verified(review);
+  await split(review, b);
+  assert.deepEqual(await borrowed(), original);
+  await expectFlow(review, { records_excluded: 1, dbr_notretrieved_reports: 1 });
+  await verified(review);
+});
+
+test('a search fills in several primaries that share an identifier', async () => {
+  const review = await Review.create(daemon), doi = '10.1000/supplement';
+  const titles = ['Early walking after hip surgery in older adults', 'Vitamin D for the prevention of asthma attacks in children'];
+  await review.addStudies(titles.flatMap((title, i) => [{ ...paper(i), title, doi }, { ...paper(i), title, abstract: `Result ${i}` }]));
+  assert.deepEqual(await find(review), { merged: 2, queued: 0 });
+  const studies = await Promise.all((await read(review, 'studies')).items.map(({ id }: { id: string }) => read(review, `studies/${id}`)));
+  assert.deepEqual(studies.map(study => `${study.doi} ${study.abstract}`).sort(), [`${doi} Result 0`, `${doi} Result 1`]);
   await verified(review);
 });
 

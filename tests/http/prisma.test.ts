@@ -1,9 +1,10 @@
 // The PRISMA 2020 flow.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { archive } from './support/archive.js';
 import { newKey, type Schemas } from './support/caller.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
@@ -91,7 +92,7 @@ test('merges, splits and removals move records between counts, and the flow adds
   await change(2, 'merge', { into: id(1) });
   const { id: report } = await body(admin.post(`${path}/prisma/reports`, { name: 'Merged' }));
   await body(admin.post(`${path}/studies/${id(1)}/remove`, { reason: 'Retracted' }));
-  await expectFlow(review, { duplicates: 2, 'excluded_other/Retracted': 1, new_studies: 0 });
+  await expectFlow(review, { duplicates: 2, excluded_other: 0, 'dbr_excluded/Retracted': 1, new_studies: 0 });
   await body(admin.post(`${path}/studies/${id(1)}/restore`, {}));
   for (const n of [2, 3]) await change(n, 'split');
   assert.deepEqual(await expectFlow(review, {}), original);
@@ -111,6 +112,44 @@ test('skipped rows count; dry runs, refused or undone imports and updates do not
   await admin.refused('StaleBase', 'POST', source, { body: change });
   await body(admin.finish(`${path}/imports/${first.id}/undo`));
   await expectFlow(review, { database_results: 1, 'register_results/ICTRP': 1, duplicates: 0, excluded_other: 0 });
+});
+
+test('a file that is imported twice gets a warning, also in a dry run and in the flow', async () => {
+  const review = await Review.create(daemon), { admin, path } = review, file = search(1, 2);
+  const repeats = async (query: string, text = file) => (await importCsv(review, text, query)).report!.repeats?.operationId;
+  const undo = (id: string) => body(admin.finish(`${path}/imports/${id}/undo`));
+  assert.equal(await repeats('?dryRun=true'), undefined);
+  const first = await importCsv(review, file, '?source=Embase');
+  assert.deepEqual([first.report!.repeats, await repeats('?dryRun=true'), await repeats('?dryRun=true', search(1, 3))], [undefined, first.id, undefined]);
+  const second = await importCsv(review, file, '?source=Embase');
+  assert.match(second.report!.repeats!.sentence, /already imported/);
+  assert.match((await expectFlow(review, { database_results: 4 })).warnings!.join(), new RegExp(`${second.id} .Embase. repeats`));
+  await undo(second.id);
+  assert.deepEqual([(await expectFlow(review, { database_results: 2 })).warnings, await repeats('?dryRun=true')], [undefined, first.id]);
+  await undo(first.id);
+  assert.equal(await repeats(''), undefined);
+  writeFileSync(`${daemon.control}.csv`, file);
+  writeFileSync(`${daemon.control}.token`, admin.token, { mode: 0o600 });
+  const words = ['import', `${daemon.control}.csv`, '--dry-run', '--project', review.project, '--server', daemon.api, '--token-file', `${daemon.control}.token`];
+  assert.match(spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`, words, { encoding: 'utf8' }).stderr, /Warning: The same file was already imported/);
+});
+
+test('a meta-analysis of more studies than are included is not complete, and review.zip has what the flow counts', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await importCsv(review, search(1, 2, 2), '?source=ICTRP&sourceType=register');
+  await importCsv(review, search(3), '?dryRun=true');
+  const id = await idsByNumber(review), screening = await Screening.add(review, single);
+  for (const n of [1, 2]) await body(screening.decide(ada, id(n), 'include'));
+  await body(ada.post(`${review.path}/studies/${id(2)}/retrieval`, { status: 'notRetrieved' }));
+  const step = await body(record(review, { kind: 'metaAnalysisStudies', count: 50 }));
+  const { complete, warnings } = await expectFlow(review, { total_studies: 1, total_studies_ma: 50 });
+  assert.deepEqual([complete, warnings], [false, ['Total studies included in meta-analysis: 50 were entered, but the other numbers allow at most 1.']]);
+  const correction = await body(record(review, { kind: 'metaAnalysisStudies', count: 1, supersedes: step.id }));
+  assert.equal((await expectFlow(review, {})).complete, true);
+  const { cells } = await archive(review);
+  assert.deepEqual(cells('sources.csv', 'source', 'sourceType', 'status', 'added', 'matched'), ['ICTRP|register|succeeded|2|1']);
+  assert.deepEqual(cells('retrieval.csv', 'study/id', 'retrieval'), [`${id(2)}|notRetrieved`]);
+  assert.deepEqual(cells('external-steps.csv', 'kind', 'count', 'supersededBy'), ['metaAnalysisStudies|1|', `metaAnalysisStudies|50|${correction.id}`].sort());
 });
 
 test('of concurrent corrections of an external step one succeeds, and only it counts', async () => {

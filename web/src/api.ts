@@ -46,7 +46,7 @@ export function nullIfMissing(error: unknown): null {
 
 export const PROJECT = '/v1/projects/{project}';
 type Relative<P> = P extends `${typeof PROJECT}${infer Rest}` ? Rest : never;
-type Operation<P extends string, M extends 'get' | 'post'> = OperationOf<`${typeof PROJECT}${P}` & keyof paths, M>;
+type Operation<P extends string, M extends 'get' | 'post' | 'delete'> = OperationOf<`${typeof PROJECT}${P}` & keyof paths, M>;
 type Ids<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Record<Name, string> & Ids<Rest> : object;
 type Query<P extends string> = RequestOf<Operation<P, 'get'>>['query'];
 type Item<T> = T extends { items: (infer I)[] } ? I : never;
@@ -79,6 +79,11 @@ export class ProjectApi {
     const intent = `${this.project} ${path} ${JSON.stringify(ids)}`;
     return ok(await this.client.commands.send('post', this.#template(path), this.#request(ids, { body }), { intent }))
       .receipt;
+  }
+
+  async delete<P extends Relative<PathOf<'delete'>>>(path: P, ids: Ids<P>): Promise<AnswerOf<Operation<P, 'delete'>>> {
+    const intent = `${this.project} delete ${path} ${JSON.stringify(ids)}`;
+    return ok(await this.client.commands.send('delete', this.#template(path), this.#request(ids), { intent })).receipt;
   }
 
   /** Rejects if the download is cut off. */

@@ -34,6 +34,7 @@ export function ProjectsPage({ client, me }: User) {
               <a class="grow" href={projectLink(project.id)}>
                 {project.name}
               </a>
+              {project.archived && <Badge tone="warn">Archived</Badge>}
               {project.roles.map((role) => (
                 <Badge>{ROLES[role]}</Badge>
               ))}

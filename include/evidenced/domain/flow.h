@@ -25,6 +25,7 @@ struct evd_flow_entry {
 
 /* The profiles that a study must pass, in order. */
 struct evd_flow_rules {
+    const struct evd_workflow *workflow;
     struct evd_flow_profile {
         const struct evd_profile *head;
         const struct evd_profile_version **versions; /* newest first; for the labels of reasons */
@@ -46,8 +47,15 @@ struct evd_flow_result {
     struct evd_text reason;
 };
 
+/**
+ * Follows the position rule: a profile's votes count only for a study that its stages hold. A study that was removed
+ * after its first vote is excluded at the step that it had reached, with the reason for its removal.
+ */
 struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
                                          struct evd_arena *arena);
+
+/** False for a dry run, and for an import that was refused or undone. */
+bool evd_flow_counts_import(const struct evd_operation *import);
 
 /* Counts records, added in the order of these functions. It copies what it needs. */
 struct evd_flow_tally;

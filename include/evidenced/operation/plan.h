@@ -64,6 +64,7 @@ struct evd_operation_plan {
     const struct evd_type *state;     /* NULL: none */
     enum evd_capability needs;        /* of the requester, during cancellable phases */
     int64_t time_limit_ms;            /* then it is reported as stalled; 0: the default */
+    bool leaves_no_record;            /* its last step deletes the operation */
 };
 
 /** The step this call is. */

@@ -21,6 +21,9 @@ void evd_reader_want(struct evd_call *call, evd_collection in, evd_uuid id, void
 /* struct evd_study *study; EVD_WANT(call, STUDY, id, &study); */
 #define EVD_WANT(call, COLLECTION, id, slot) evd_reader_want((call), EVD_IN_##COLLECTION, (id), (slot))
 
+/** Name the head of any project, for a view that is outside projects. */
+void evd_reader_want_project(struct evd_call *call, evd_uuid project, const struct evd_project **slot);
+
 /** Name a published definition; immutable, so it may come from the cache. NULL when there is none. */
 void evd_reader_want_definition(struct evd_call *call, evd_uuid form_version, const struct evd_definition **slot);
 
@@ -30,6 +33,7 @@ void evd_reader_fetch(struct evd_call *call);
 /* A page of an index: `after` as in struct evd_range. */
 struct evd_scan {
     enum evd_index_number index;
+    evd_collection all_of; /* not 0: instead of an index, the project's whole collection, by ascending id */
     const struct evd_value *equal;
     size_t equal_count;
     const struct evd_value *after;

@@ -19,6 +19,12 @@ void evd_writes_insert_once(struct evd_call *call, const struct evd_type *type, 
  * move, and the registry of running operations. */
 void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const struct evd_record *record);
 
+/**
+ * For a deleted project only: read up to `limit` of its records that follow `*after` in a collection, and delete them
+ * without decoding them. The record of the call's operation stays. Moves `*after` and returns how many it passed.
+ */
+size_t evd_writes_erase(struct evd_call *call, evd_collection in, size_t limit, evd_uuid *after);
+
 /** Replace a record that was read in this attempt with this changed copy of it. */
 void evd_writes_replace(struct evd_call *call, const struct evd_type *type, struct evd_record *record);
 

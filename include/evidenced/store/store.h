@@ -65,6 +65,9 @@ enum { EVD_STORE_INDEX_PATHS = 6, EVD_STORE_INDEX_TEXT_BYTES = 256 };
  * means; binary data that is no UUID stands in no path. Entries are ordered by the paths' values, then by id: numbers
  * by value, texts and UUIDs by bytes. Texts that agree in their first EVD_STORE_INDEX_TEXT_BYTES may count as equal:
  * who looks for one compares what it found.
+ *
+ * An index without paths is not stored: it stands for all of a project's documents in the collection, ordered by id.
+ * It is scanned ascending only.
  */
 struct evd_index {
     const char *name;

@@ -46,6 +46,9 @@ void evd_head_write(struct evd_call *call, const struct evd_head *head);
 /** The key of the event, if any, that was written with this version of a head. */
 evd_uuid evd_definition_event_id(evd_uuid project, evd_uuid head, int64_t version);
 
+/** Write the form without this stage among those that bind it. */
+void evd_form_unbind(struct evd_call *call, const struct evd_form *before, evd_uuid stage);
+
 /** Append to the audit trail, after `head` was written. Sets the event's scope, actor and time. */
 void evd_definition_event_write(struct evd_call *call, const struct evd_record *head,
                                 enum evd_definition_event_kind kind, struct evd_definition_event event);

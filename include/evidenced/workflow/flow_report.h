@@ -21,4 +21,8 @@ static inline evd_uuid evd_flow_chunk_id(const struct evd_call *call, evd_uuid r
     return evd_made_id("flowChunk", call->ids.project, report, (uint64_t)number);
 }
 
+static inline evd_uuid evd_step_correction_id(const struct evd_call *call, evd_uuid step) {
+    return evd_made_id("stepCorrection", call->ids.project, step, 0);
+}
+
 #endif

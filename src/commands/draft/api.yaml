@@ -93,6 +93,13 @@ operations:
       Clears the lease so that the author can continue in another tab. The content is unchanged. Recorded in the study's
       history.
     response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
+  DiscardAbandonedDraft:
+    tag: Drafts
+    summary: Discard a former reviewer's draft
+    description: |
+      Empties the draft of a person who no longer has the reviewer role, so that it stops blocking completion, merges and
+      removal. Their saved versions stay. Recorded in the study's history.
+    response: {commandId: 60718293-a4b5-46c7-98e9-f00112233446, sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488010", etag: 8, baseVersion: null, holder: null, writeSeq: 6, leaseGeneration: 2, leaseExpiresAt: null}
 
 types:
   autosave_receipt:

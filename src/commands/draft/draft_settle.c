@@ -8,6 +8,7 @@
 #include "evidenced/records/keys.h"
 
 struct settle {
+    const struct evd_membership *author; /* when an administrator acts */
     const struct evd_session_draft *draft;
     const struct evd_form_session *session;
     const struct evd_study *study;
@@ -85,6 +86,46 @@ const struct evd_command evd_command_discard_draft = {
     .outcomes = EVD_OUTCOMES(EVD_DRAFT_LEASE_HELD, EVD_STALE_BASE),
     .read = discard_read,
     .refuse = discard_refuse,
+    .derive = discard_derive,
+};
+
+/* An administrator discards the draft of somebody who can no longer finish it. */
+
+static void abandoned_read(struct evd_call *call) {
+    struct settle *state = EVD_CALL_STATE(call, settle);
+    const struct evd_form *form;
+    const struct evd_study *study;
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->ids.investigator), &state->author);
+    EVD_WANT(call, FORM, call->ids.form, &form);
+    evd_path_study_read(call);
+    evd_uuid session = evd_path_session_id(call, call->ids.investigator);
+    EVD_WANT(call, STUDY, evd_path_session_study(call, call->ids.investigator), &study);
+    EVD_WANT(call, FORM_SESSION, session, &state->session);
+    EVD_WANT(call, SESSION_DRAFT, session, &state->draft);
+    evd_reader_fetch(call);
+}
+
+static struct evd_outcome abandoned_refuse(struct evd_call *call) {
+    const struct settle *state = call->state;
+    if (state->session == NULL || state->draft == NULL || state->draft->content == NULL)
+        return (struct evd_outcome){.code = EVD_NOT_FOUND,
+                                    .detail = EVD_TEXT("This person has no unsaved draft on this study and form.")};
+    if (evd_authority_has(state->author, EVD_CAN_EXTRACT))
+        return evd_refused(EVD_REASON_PERMISSION,
+                           EVD_TEXT("This person is still a reviewer, so only they can discard their draft."));
+    return evd_ok();
+}
+
+const struct evd_command evd_command_discard_abandoned_draft = {
+    .name = "DiscardAbandonedDraft",
+    .method = EVD_COMMAND_DELETE,
+    .path = "/v1/projects/{project}/studies/{study}/forms/{form}/reviewers/{investigator}/draft",
+    .needs = EVD_CAN_ADMINISTER,
+    .commit = EVD_COMMIT_TXN,
+    .scope = EVD_WRITES_DRAFTS,
+    .answer = &evd_type_draft_receipt,
+    .read = abandoned_read,
+    .refuse = abandoned_refuse,
     .derive = discard_derive,
 };
 

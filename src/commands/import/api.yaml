@@ -69,6 +69,11 @@ types:
       columns: The file's columns or tags.
       warned: Rows with warnings.
       filled: Rows that filled in empty fields of their study; 0 in a dry run.
+      fileDigest: Identifies the file's bytes and the chosen sheet. Absent for imports made before 0.3.0.
+      repeats: A warning, also in a dry run, that the same file was imported before.
+  earlier_import:
+    description: An earlier import of the same file, which was not undone.
+    members: {operationId: The earlier import., requestedAt: When it was requested., sentence: The warning as text.}
   import_column:
     description: A column or tag of the file.
     members: {column: Its name in the file., field: "The study field it became, or `label`; null when it was not read."}

@@ -10,16 +10,23 @@
 /* Lives as long as the call. */
 struct upload {
     struct evd_import_file file;
-    uint64_t stored_by_part; /* the part, from 1, whose last attempt wrote the current batch; 0: none */
+    struct evd_file_history history; /* but for the digest, of the current attempt */
+    uint64_t stored_by_part;         /* the part, from 1, whose last attempt wrote the current batch; 0: none */
 };
 
 static struct evd_outcome create_parse(struct evd_call *call) {
     struct upload *upload = call->parts.state = EVD_NEW(call->arena, struct upload);
+    struct evd_argument sheet = evd_call_argument(call, &evd_parameter_sheet);
+    upload->history.digest = evd_source_file_digest(call, sheet.count == 0 ? EVD_TEXT("") : sheet.texts[0]);
     return evd_import_file_init(call, &upload->file);
 }
 
 static void create_read(struct evd_call *call) {
+    struct evd_file_history *history = &((struct upload *)call->parts.state)->history;
+    *history = (struct evd_file_history){.digest = history->digest};
+    EVD_WANT(call, IMPORTED_FILE, history->digest, &history->latest);
     evd_staging_read(call, EVD_CALL_STATE(call, evd_staging));
+    evd_file_history_read(call, history);
 }
 
 /* The file is read here, after the permission check. A retried part keeps its batch. */
@@ -56,9 +63,9 @@ static void begin_operation(struct evd_call *call, const struct evd_import_file 
                                       .source = call->options.source,
                                       .report = evd_import_file_report(call, file)};
     struct evd_open_operation open = {.base.id = call->made, .operation = call->made, .project = call->ids.project};
+    evd_source_record_import(call, &((const struct upload *)call->parts.state)->history, operation.report);
     EVD_INSERT_RECORD(call, operation, &operation);
     EVD_INSERT_RECORD(call, open_operation, &open);
-    evd_source_record_import(call);
     struct evd_operation_view view = evd_operation_view_of(call, &operation);
     evd_call_receipt(call, &evd_type_operation_view, &view);
 }

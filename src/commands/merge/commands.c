@@ -3,7 +3,8 @@
 #include "evidenced/workflow/merge.h"
 
 static void step_read(struct evd_call *call, struct evd_phase_step *step) {
-    step->reads = evd_transition_read(call, evd_workflow_read(call), *(const struct evd_transition_order *)step->state);
+    step->reads =
+        evd_transition_read(call, evd_workflow_read(call), *(const struct evd_transition_order *)step->state, NULL);
 }
 
 static struct evd_outcome step_refuse(struct evd_call *call, struct evd_phase_step *step) {
@@ -58,7 +59,7 @@ static void merge_read(struct evd_call *call) {
                                                .primary = request->into,
                                                .reason = request->reason,
                                                .prefer_duplicate = request->prefer_duplicate};
-    call->state = evd_transition_read(call, evd_workflow_read(call), order);
+    call->state = evd_transition_read(call, evd_workflow_read(call), order, NULL);
 }
 
 const struct evd_command evd_command_merge_study = {
@@ -73,7 +74,7 @@ static struct evd_text reason_of(const struct evd_call *call) {
 static void read_kind(struct evd_call *call, enum evd_study_event_kind kind) {
     const struct evd_transition_order order = {
         .kind = evd_name_of(kind), .study = call->ids.study, .reason = reason_of(call)};
-    call->state = evd_transition_read(call, evd_workflow_read(call), order);
+    call->state = evd_transition_read(call, evd_workflow_read(call), order, NULL);
 }
 
 static void split_read(struct evd_call *call) {
@@ -133,7 +134,7 @@ static void confirm_read(struct evd_call *call) {
                                                .primary = (swaps ? pair.duplicate : pair.primary)->base.id,
                                                .reason = request->reason};
     if (evd_uuid_is_nil(request->keep) || evd_uuid_equal(request->keep, order.primary))
-        call->state = evd_transition_read(call, evd_workflow_read(call), order);
+        call->state = evd_transition_read(call, evd_workflow_read(call), order, NULL);
     else
         refusal->outcome = evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("`keep` must be one of the pair's two studies."));
 }

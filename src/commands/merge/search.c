@@ -60,6 +60,7 @@ struct settlement {
     struct evd_pair_studies studies;
     struct evd_pairs pairs;
     const struct evd_transition *transition;
+    struct evd_identities *identities; /* shared by the step */
 };
 
 static bool has_state(struct evd_pairs pairs, enum evd_pair_state state) {
@@ -82,7 +83,7 @@ static const struct evd_reference_features *read_group(struct evd_call *call, co
 
 /* NULL when a person must decide. The records are compared again because they may have been corrected. */
 static const struct evd_transition *try_merge(struct evd_call *call, const struct evd_workflow *workflow,
-                                              struct evd_pair_studies pair) {
+                                              struct evd_pair_studies pair, struct evd_identities *identities) {
     if (evd_study_has_work(pair.primary) || evd_study_has_work(pair.duplicate)) return NULL;
     if (!evd_duplicate_groups_match(read_group(call, pair.primary), pair.primary->aliases.count + 1,
                                     read_group(call, pair.duplicate), pair.duplicate->aliases.count + 1))
@@ -91,7 +92,7 @@ static const struct evd_transition *try_merge(struct evd_call *call, const struc
                                                .study = pair.duplicate->base.id,
                                                .primary = pair.primary->base.id,
                                                .automatic = true};
-    const struct evd_transition *transition = evd_transition_read(call, workflow, order);
+    const struct evd_transition *transition = evd_transition_read(call, workflow, order, identities);
     return transition->outcome.code == EVD_OK ? transition : NULL;
 }
 
@@ -101,7 +102,8 @@ static void plan_settlement(struct evd_call *call, const struct evd_workflow *wo
     settlement->pairs = evd_pairs_read(call, settlement->studies.duplicate, settlement->studies.primary);
     settlement->action = DISMISS;
     if (has_state(settlement->pairs, EVD_PAIR_REJECTED)) return;
-    if (workflow != NULL) settlement->transition = try_merge(call, workflow, settlement->studies);
+    if (workflow != NULL)
+        settlement->transition = try_merge(call, workflow, settlement->studies, settlement->identities);
     if (settlement->transition != NULL)
         settlement->action = MERGE;
     else if (state == EVD_PAIR_CERTAIN)
@@ -124,8 +126,11 @@ static void read_pairs(struct evd_call *call, struct evd_phase_step *step, enum 
     const struct evd_pair_studies *studies =
         evd_pair_studies_read(call, (const struct evd_duplicate_pair *const *)step->records, step->count);
     struct settlement *settlements = step->reads = EVD_NEW_ARRAY(evd_call_arena(call), struct settlement, step->count);
+    struct evd_identities *identities = EVD_NEW(evd_call_arena(call), struct evd_identities);
+    evd_identities_init(identities, call, 2 * step->count);
     for (size_t i = 0; i < step->count; i++) {
-        settlements[i] = (struct settlement){.action = studies[i].is_open ? LEAVE : DELETE, .studies = studies[i]};
+        settlements[i] = (struct settlement){
+            .action = studies[i].is_open ? LEAVE : DELETE, .studies = studies[i], .identities = identities};
         if (!studies[i].is_open) continue;
         /* A transaction changes each study and its pairs once. The next pass takes what is left. */
         evd_uuid a = studies[i].duplicate->base.id, b = studies[i].primary->base.id;
@@ -175,6 +180,7 @@ static bool settle_derive(struct evd_call *call, struct evd_phase_step *step) {
         counts->queued += settlement->action == QUEUE && !has_state(settlement->pairs, EVD_PAIR_QUEUED);
         changed++;
     }
+    if (step->count > 0) evd_identities_write(((const struct settlement *)step->reads)->identities);
     bool is_done = evd_sweep_advance(call, step, changed, 0);
     operation->visited = operation->row_count; /* progress and result are in studies, not pairs */
     operation->result->changed = counts->merged;

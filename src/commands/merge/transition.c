@@ -3,6 +3,7 @@
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
+#include "evidenced/domain/study_fields.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
@@ -192,7 +193,80 @@ static struct evd_outcome refuse_completed(struct evd_call *call, const struct e
     return evd_ok();
 }
 
-static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *transition) {
+/* Filling in the primary. */
+
+static bool is_assessed(const struct evd_workflow *workflow, const struct evd_study *study) {
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        if (rules->required != NULL && (evd_screening_find(study, rules->settings->profile)->votes.count > 0 ||
+                                        evd_summary_find(evd_summary_of(study), rules->settings->form) != NULL))
+            return true;
+    }
+    return false;
+}
+
+static unsigned full_identifiers(struct evd_call *call, const struct evd_identities *identities,
+                                 const struct evd_study *study) {
+    const struct evd_study_row row = evd_study_row_of(study);
+    unsigned fields = 0;
+    for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
+        evd_uuid id = evd_study_row_identity(&row, call->ids.project, i);
+        if (!evd_uuid_is_nil(id) && evd_identities_get(identities, id)->holders.count >= EVD_LIMIT_IDENTITY_HOLDERS)
+            fields |= 1U << i;
+    }
+    return fields;
+}
+
+/* Returns the identifiers that cannot take another holder. */
+static unsigned read_identities(struct evd_call *call, const struct evd_merge *merge,
+                                struct evd_identities *identities) {
+    evd_identities_want_study(identities, merge->duplicate);
+    evd_identities_want_study(identities, merge->primary);
+    for (size_t i = 0; i < merge->alias_count; i++)
+        evd_identities_want_study(identities, merge->aliases[i]);
+    evd_identities_fetch(identities);
+    unsigned full = full_identifiers(call, identities, merge->duplicate);
+    for (size_t i = 0; i < merge->alias_count; i++)
+        if (merge->aliases[i] != NULL) full |= full_identifiers(call, identities, merge->aliases[i]);
+    return full;
+}
+
+/* Most merges fill in nothing, and need no identities. */
+static bool changes_identities(const struct evd_transition *transition) {
+    const struct evd_study_row offered = evd_study_row_of(transition->updates[0].before),
+                               own = evd_study_row_of(transition->updates[1].before);
+    return transition->order.kind.value == EVD_STUDY_SPLIT ||
+           (evd_study_row_fields(&offered) & ~evd_study_row_fields(&own)) != 0;
+}
+
+static void fill_primary(struct evd_call *call, struct evd_transition *transition, struct evd_identities *identities) {
+    struct evd_merge *merge = &transition->merge;
+    const struct evd_study_update *update = &transition->updates[1];
+    bool splits = transition->order.kind.value == EVD_STUDY_SPLIT;
+    merge->alias_count = update->before->aliases.count;
+    merge->aliases = EVD_NEW_ARRAY(merge->arena, const struct evd_study *, merge->alias_count);
+    for (size_t i = 0; i < merge->alias_count; i++)
+        EVD_WANT(call, STUDY, update->before->aliases.items[i], &merge->aliases[i]);
+    evd_reader_fetch(call);
+    if (changes_identities(transition)) merge->withheld = read_identities(call, merge, identities);
+    merge->is_primary_assessed = is_assessed(update->workflow, splits ? update->study : update->before);
+    merge->is_duplicate_assessed = is_assessed(update->workflow, merge->duplicate);
+    merge->primary->metadata_seq += evd_merge_fill(merge);
+}
+
+/* A holder says which study it is merged into, so that an identifier that both hold still names one study. */
+static void move_identities(const struct evd_transition *transition, struct evd_identities *identities) {
+    const struct evd_study_update *duplicate = &transition->updates[0], *primary = &transition->updates[1];
+    struct evd_study after = *duplicate->before;
+    struct evd_study_removal removal = {.merged_into = primary->before->base.id};
+    after.removed = transition->order.kind.value == EVD_STUDY_SPLIT ? NULL : &removal;
+    evd_identities_move(identities, &after, &after);
+    if (primary->study->metadata_seq != primary->before->metadata_seq)
+        evd_identities_move(identities, primary->before, primary->study);
+}
+
+static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *transition,
+                                  struct evd_identities *identities) {
     struct evd_merge *merge = &transition->merge;
     *merge = (struct evd_merge){.arena = evd_call_arena(call),
                                 .duplicate = transition->updates[0].study,
@@ -208,11 +282,15 @@ static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *
         return evd_size_exceeded(merge->arena, MAX_RESOLUTIONS, "competing sessions on the remaining duplicates");
     transition->pairs = evd_pairs_read(call, merge->duplicate, merge->primary);
     if (transition->order.kind.value == EVD_STUDY_MERGED) outcome = evd_merge_apply(merge);
-    return outcome.code != EVD_OK ? outcome : refuse_completed(call, &transition->updates[1]);
+    if (outcome.code != EVD_OK) return outcome;
+    fill_primary(call, transition, identities);
+    outcome = refuse_completed(call, &transition->updates[1]);
+    if (outcome.code == EVD_OK && changes_identities(transition)) move_identities(transition, identities);
+    return outcome;
 }
 
 struct evd_transition *evd_transition_read(struct evd_call *call, const struct evd_workflow *workflow,
-                                           struct evd_transition_order order) {
+                                           struct evd_transition_order order, struct evd_identities *identities) {
     struct evd_transition *transition = EVD_NEW(evd_call_arena(call), struct evd_transition);
     const struct evd_study *studies[2];
     EVD_WANT(call, STUDY, order.study, &studies[0]);
@@ -229,7 +307,8 @@ struct evd_transition *evd_transition_read(struct evd_call *call, const struct e
     if (transition->outcome.code != EVD_OK) return transition;
     transition->count = studies[1] == NULL ? 1 : 2;
     transition->updates = evd_study_updates_read(call, workflow, studies, transition->count);
-    transition->outcome = prepare(call, transition);
+    if (identities == NULL) evd_identities_init(identities = &transition->own_identities, call, 2);
+    transition->outcome = prepare(call, transition, identities);
     return transition;
 }
 
@@ -328,6 +407,7 @@ void evd_transition_write(struct evd_call *call, const struct evd_transition *tr
     event.kind = evd_name_of(splits ? EVD_STUDY_ALIAS_REMOVED : EVD_STUDY_ALIAS_ADDED);
     event.other = order->study;
     write_study(call, &transition->updates[1], event);
+    evd_identities_write(&transition->own_identities);
     evd_pairs_replace(call, transition->pairs, order->study, order->primary,
                       splits ? EVD_PAIR_REJECTED : EVD_NONE_OF_pair_state);
 }

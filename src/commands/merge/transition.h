@@ -8,6 +8,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/merge.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/identities.h"
 
 /* The stored pairs with one study in each of two groups. A group is a study and its aliases. */
 struct evd_pairs {
@@ -33,11 +34,17 @@ struct evd_transition {
     size_t count;
     struct evd_merge merge;
     struct evd_pairs pairs;
+    struct evd_identities own_identities; /* empty when they are shared */
 };
 
-/** In read: fetch what the order needs, and compute its result or refusal. */
+/**
+ * In read: fetch what the order needs, and compute its result or refusal.
+ *
+ * The transitions of one transaction share `identities`, which the caller writes; it must also write every transition
+ * that is not refused. NULL for a single transition.
+ */
 struct evd_transition *evd_transition_read(struct evd_call *call, const struct evd_workflow *workflow,
-                                           struct evd_transition_order order);
+                                           struct evd_transition_order order, struct evd_identities *identities);
 
 /** In derive. */
 void evd_transition_write(struct evd_call *call, const struct evd_transition *transition);

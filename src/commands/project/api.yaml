@@ -60,7 +60,7 @@ types:
     description: One page of projects.
   project_row:
     description: A project the caller works in.
-    members: {roles: The caller's roles; empty for the operator.}
+    members: {roles: The caller's roles; empty for the operator., archived: True while the project is read-only.}
     names: {roles: role}
   project_view:
     description: A project.

@@ -13,12 +13,19 @@ static struct evd_outcome create_parse(struct evd_call *call) {
     return evd_ok();
 }
 
+static void create_read(struct evd_call *call) {
+    EVD_WANT(call, PROJECT_DELETION, call->ids.project, &call->state);
+}
+
 static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_create_project_request *request = call->request;
     if (!call->may_create_projects)
         return evd_refused(
             EVD_REASON_PERMISSION,
             EVD_TEXT("Creating projects needs the scope evidenced:create-project, or a role that grants it."));
+    if (call->state != NULL)
+        return evd_refused(EVD_REASON_ENROLMENT,
+                           EVD_TEXT("The project that this key created was deleted. Use a new Idempotency-Key."));
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
     return evd_ok();
 }
@@ -75,6 +82,7 @@ const struct evd_command evd_command_create_project = {
     .answer = &evd_type_record_receipt,
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
     .parse = create_parse,
+    .read = create_read,
     .refuse = create_refuse,
     .derive = create_derive,
 };

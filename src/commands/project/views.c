@@ -34,19 +34,26 @@ const struct evd_command evd_command_get_project = {
 
 /* One's own projects, by name; for the operator all there are. From records outside them, written with memberships. */
 
+struct list_projects {
+    struct evd_page_scan page;
+    const struct evd_project *heads[EVD_LIMIT_PAGE];
+};
+
+static bool is_archived(const struct evd_call *call, size_t at) {
+    const struct evd_project *head = ((const struct list_projects *)call->state)->heads[at];
+    return head != NULL && !head->enrolled;
+}
+
 static void show_own(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_own_project *own = (const struct evd_own_project *)record;
-    (void)call;
-    (void)at;
-    *(struct evd_project_row *)ret_item =
-        (struct evd_project_row){.id = own->project, .name = own->name, .roles = own->roles};
+    *(struct evd_project_row *)ret_item = (struct evd_project_row){
+        .id = own->project, .name = own->name, .roles = own->roles, .archived = is_archived(call, at)};
 }
 
 static void show_known(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_known_project *known = (const struct evd_known_project *)record;
-    (void)call;
-    (void)at;
-    *(struct evd_project_row *)ret_item = (struct evd_project_row){.id = known->project, .name = known->name};
+    *(struct evd_project_row *)ret_item =
+        (struct evd_project_row){.id = known->project, .name = known->name, .archived = is_archived(call, at)};
 }
 
 static const struct evd_list_view own_projects = {
@@ -65,11 +72,17 @@ static struct evd_outcome projects_parse(struct evd_call *call) {
 static void projects_read(struct evd_call *call) {
     struct evd_value caller = {.kind = EVD_VALUE_UUID, .uuid = call->caller};
     evd_reader_fetch(call);
-    evd_list_read(call, projects_of(call), &caller, 0, EVD_CALL_STATE(call, evd_page_scan));
+    struct list_projects *state = EVD_CALL_STATE(call, list_projects);
+    evd_list_read(call, projects_of(call), &caller, 0, &state->page);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_record *row = state->page.records[i];
+        evd_reader_want_project(call, call->is_operator ? row->id : ((const struct evd_own_project *)row)->project,
+                                &state->heads[i]);
+    }
 }
 
 static void projects_derive(struct evd_call *call) {
-    evd_list_answer(call, projects_of(call), call->state);
+    evd_list_answer(call, projects_of(call), &((const struct list_projects *)call->state)->page);
 }
 
 const struct evd_command evd_command_list_projects = {

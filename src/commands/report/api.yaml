@@ -110,7 +110,8 @@ types:
   flow:
     description: A PRISMA 2020 flow.
     members:
-      complete: No record awaits a decision, no import is running, and the additional reports are among those included.
+      complete: No record awaits a decision, no import is running, and the numbers entered as steps fit the counted ones.
+      warnings: Entered numbers that cannot be right, and files that are counted twice. Absent if there are none.
       profiles: The profiles that a study must pass, in order.
       counts: Every count, including those that are zero.
       studiesDigest: SHA-256 of the lists of studies behind the counts.

@@ -18,10 +18,6 @@ extern const struct evd_parameter evd_parameter_screening, evd_parameter_eligibi
 void evd_flow_read(struct evd_call *call);
 struct evd_outcome evd_flow_refuse(struct evd_call *call);
 
-static inline evd_uuid evd_step_correction_id(const struct evd_call *call, evd_uuid step) {
-    return evd_made_id("stepCorrection", call->ids.project, step, 0);
-}
-
 struct evd_import_source_reads {
     const struct evd_operation *import; /* NULL: the path names no import */
     struct evd_import_source source;    /* with the defaults filled in; version 0 if none is stored */

@@ -46,6 +46,10 @@ static bool makes_cycle(struct evd_call *call, const struct settings_change *cha
     return evd_chain_contains(change->workflow, &change->settings, change->settings.profile, evd_call_arena(call));
 }
 
+static bool is_being_deleted(const struct evd_profile *profile) {
+    return profile != NULL && profile->fence != NULL && profile->fence->kind.value == EVD_OPERATION_DEFINITION_DELETION;
+}
+
 static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {
     const struct evd_settings_version *settings = &change->settings;
     if (!evd_uuid_is_nil(settings->form) && change->form == NULL)
@@ -57,6 +61,7 @@ static struct evd_outcome refuse_bindings(struct evd_call *call, const struct se
     if (makes_cycle(call, change)) return evd_invalid(call, "/requiresInclude", EVD_ERROR_REQUIRES_ITSELF);
     if (is_completing(call, change, settings->form) || is_completing(call, change, settings->profile))
         return evd_outcome_of(EVD_FENCED);
+    if (is_being_deleted(change->profile) || is_being_deleted(change->required)) return evd_outcome_of(EVD_FENCED);
     if (change->form == NULL) return evd_ok();
     if (change->form->fence != NULL) return evd_outcome_of(EVD_FENCED);
     if (binds_anew(change) && change->form->bound_stages.count >= EVD_LIMIT_BOUND_STAGES)
@@ -67,15 +72,6 @@ static struct evd_outcome refuse_bindings(struct evd_call *call, const struct se
     return evd_ok();
 }
 
-static void unbind(struct evd_call *call, const struct evd_form *before, evd_uuid stage) {
-    struct evd_form *form = EVD_CHANGE(call, form, before);
-    for (size_t i = 0; i < form->bound_stages.count; i++)
-        if (evd_uuid_equal(form->bound_stages.items[i], stage))
-            EVD_LIST_PUT(evd_call_arena(call), form->bound_stages, &form->bound_stages.items[i], NULL);
-    form->binding_seq++;
-    EVD_REPLACE_RECORD(call, form, form);
-}
-
 /* capacity: the form's new one, or NULL. */
 static void write_settings(struct evd_call *call, struct settings_change *change, struct evd_capacity *capacity) {
     struct evd_settings_version *settings = &change->settings;
@@ -83,7 +79,7 @@ static void write_settings(struct evd_call *call, struct settings_change *change
     settings->capacity = capacity;
     EVD_INSERT_RECORD(call, settings_version, settings);
     if (change->old != NULL && change->old->form != NULL && change->old->form != change->form)
-        unbind(call, change->old->form, settings->stage);
+        evd_form_unbind(call, change->old->form, settings->stage);
     if (!binds_anew(change) && capacity == NULL) return;
     struct evd_form *form = EVD_CHANGE(call, form, change->form);
     if (binds_anew(change)) EVD_LIST_PUT(evd_call_arena(call), form->bound_stages, NULL, &settings->stage);

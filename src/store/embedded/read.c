@@ -49,8 +49,14 @@ struct bounds {
     size_t prefix_bytes, start_bytes;
 };
 
+static size_t head_encode(const struct evd_range *range, uint8_t *ret_bytes) {
+    if (range->index->path_count > 0) return evd_index_head_encode(range->index->number, range->project, ret_bytes);
+    evd_record_key_encode(&(struct evd_key){.project = range->project, .in = range->index->on}, ret_bytes);
+    return EVD_RECORD_KEY_BYTES - sizeof(evd_uuid);
+}
+
 static void bounds_init(struct bounds *bounds, const struct evd_range *range) {
-    size_t used = evd_index_head_encode(range->index->number, range->project, bounds->prefix);
+    size_t used = head_encode(range, bounds->prefix);
     for (size_t i = 0; i < range->equal_count; i++)
         used += evd_index_value_encode(&range->equal[i], bounds->prefix + used);
     bounds->prefix_bytes = used;
@@ -134,11 +140,12 @@ static struct evd_store_result keys_find(struct evd_session *session, const stru
     struct bounds bounds;
     size_t found = 0;
     rocksdb_readoptions_t *options = session->read_options;
+    enum evd_family family = range->index->path_count > 0 ? EVD_FAMILY_INDEX : EVD_FAMILY_RECORDS;
     bounds_init(&bounds, range);
     rocksdb_readoptions_set_iterate_lower_bound(options, (const char *)bounds.prefix, bounds.prefix_bytes);
     rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)bounds.end, bounds.prefix_bytes);
-    rocksdb_iterator_t *iterator = rocksdb_create_iterator_cf(session->store->database.base, options,
-                                                              session->store->database.families[EVD_FAMILY_INDEX]);
+    rocksdb_iterator_t *iterator =
+        rocksdb_create_iterator_cf(session->store->database.base, options, session->store->database.families[family]);
     uint64_t skipped_before = evd_tombstones_skipped();
     seek(iterator, &bounds, range);
     while (found < range->limit && next_key(iterator, &bounds, range, &ret_keys[found]))

@@ -80,8 +80,24 @@ static void start_append(bson_t *filter, const struct evd_range *range) {
     bson_append_document_end(filter, &condition);
 }
 
+/* An _id begins with its project. */
+static void id_bounds_append(bson_t *filter, const struct evd_range *range) {
+    struct evd_key first = {.project = range->project}, last = first;
+    bson_t condition;
+    if (range->after != NULL) first.id = range->after_id;
+    memset(&last.id, UINT8_MAX, sizeof last.id);
+    bson_append_document_begin(filter, "_id", 3, &condition);
+    evd_mongo_id_append(&condition, range->after != NULL ? "$gt" : "$gte", -1, &first);
+    evd_mongo_id_append(&condition, "$lte", -1, &last);
+    bson_append_document_end(filter, &condition);
+}
+
 static void filter_append(bson_t *filter, const struct evd_range *range) {
     evd_mongo_project_append(filter, "projectId", range->project);
+    if (range->index->path_count == 0) {
+        id_bounds_append(filter, range);
+        return;
+    }
     for (size_t i = 0; i < range->index->path_count; i++)
         if (i < range->equal_count)
             value_append(filter, range->index->paths[i], &range->equal[i]);
@@ -101,7 +117,7 @@ static void order_append(bson_t *extra, const struct evd_range *range) {
         (void)bson_append_int32(&sort, range->index->paths[i], -1, direction);
     (void)bson_append_int32(&sort, "_id", 3, direction);
     bson_append_document_end(extra, &sort);
-    (void)bson_append_utf8(extra, "hint", -1, range->index->name, -1);
+    (void)bson_append_utf8(extra, "hint", -1, range->index->path_count == 0 ? "_id_" : range->index->name, -1);
     (void)bson_append_int64(extra, "limit", -1, limit);
     (void)bson_append_int32(extra, "batchSize", -1, (int32_t)limit);
 }

@@ -197,7 +197,7 @@ static const struct {
                       "prisma agreement export bulk-update adoption operation fence backup restore recovery "
                       "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
-    {"evidencectl form _", "create publish list show edit diff preview rename"},
+    {"evidencectl form _", "create publish list show edit diff preview rename delete"},
     {"evidencectl form pu", "publish"},
     {"evidencectl form publish --s", "--server --stage"},
     {"evidencectl --project X form publish --st", "--stage"},

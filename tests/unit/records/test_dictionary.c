@@ -75,6 +75,8 @@ static const struct {
     {121, "externalStep"},
     {122, "flowReport"},
     {123, "flowChunk"},
+    {124, "importedFile"},
+    {150, "projectDeletion"},
     {100, "ownership"},
     {101, "externalWrite"},
     {102, "externalId"},

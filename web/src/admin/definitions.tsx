@@ -10,6 +10,7 @@ import { Download, Field, Form } from '../ui/controls';
 import { count, words } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, Table, Totals } from '../ui/layout';
+import { DeleteButton } from './delete-button';
 import { OperationProgress } from './operation';
 import { editedProfile, ProfileFields } from './profile-fields';
 
@@ -138,7 +139,7 @@ function FormCard({
   view: Schemas['FormView'];
   reload: () => Promise<void>;
 }) {
-  const { api } = useProject(),
+  const { api, stages } = useProject(),
     [baseVersion, setBaseVersion] = useState(version);
   const current = useRead(['questions', form, publishedVersion], () => api.questions(form, publishedVersion ?? 0));
   async function prepare(data: FormData) {
@@ -161,6 +162,9 @@ function FormCard({
           actions={
             <>
               <VersionBadge version={publishedVersion} />
+              {!stages.some((stage) => stage.formId === form) && (
+                <DeleteButton name={name} begin={() => api.delete('/forms/{form}', { form })} onDeleted={reload} />
+              )}
               <Download name="form.json" load={async () => new Blob([JSON.stringify({ questions }, null, 2)])}>
                 Download
               </Download>
@@ -202,7 +206,7 @@ function ProfileCard({
   view: Schemas['ProfileView'];
   reload: () => Promise<void>;
 }) {
-  const { api } = useProject(),
+  const { api, stages } = useProject(),
     [baseVersion, setBaseVersion] = useState(version);
   async function prepare(data: FormData) {
     const edited = editedProfile(definition!, data);
@@ -212,7 +216,17 @@ function ProfileCard({
     return api.post('/profiles/{profile}/previews', { profile });
   }
   return (
-    <Card title={name} actions={<VersionBadge version={publishedVersion} />}>
+    <Card
+      title={name}
+      actions={
+        <>
+          <VersionBadge version={publishedVersion} />
+          {!stages.some((stage) => stage.profileId === profile || stage.requiresInclude === profile) && (
+            <DeleteButton name={name} begin={() => api.delete('/profiles/{profile}', { profile })} onDeleted={reload} />
+          )}
+        </>
+      }
+    >
       {definition && (
         <Publisher
           prepare={prepare}

@@ -36,6 +36,9 @@ export function PrismaPage() {
             actions={<Button onClick={() => setReport(undefined)}>Show current numbers</Button>}
           >
             {!flow.complete && <Note tone="warn">These numbers are not final.</Note>}
+            {flow.warnings?.map((warning) => (
+              <Note tone="warn">{warning}</Note>
+            ))}
             <img
               class="diagram"
               alt="PRISMA flow diagram. Its numbers are in the table below."

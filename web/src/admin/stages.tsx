@@ -6,6 +6,8 @@ import { Button, Field, Form, textOf } from '../ui/controls';
 import { count } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../ui/layout';
+import { AbandonedWork, hasLeft } from './abandoned-work';
+import { DeleteButton } from './delete-button';
 import { OperationProgress } from './operation';
 import { nameOf } from './team';
 import { applyTemplate } from './template';
@@ -49,6 +51,13 @@ function Completion({ stage, members }: Props) {
                 <li>
                   <a href={studyId && link('studies', studyId)}>{BLOCKERS[kind]}</a>{' '}
                   {reviewerId && `(${nameOf(reviewerId, members)})`}
+                  {studyId && reviewerId && stage.formId && hasLeft(reviewerId, members) && (
+                    <AbandonedWork
+                      kind={kind}
+                      ids={{ study: studyId, form: stage.formId, investigator: reviewerId }}
+                      onSettled={() => complete({ dryRun: true })}
+                    />
+                  )}
                 </li>
               ))}
             </ul>
@@ -93,7 +102,14 @@ function StageCard({ stage, members }: Props) {
   return (
     <Card
       title={stage.name}
-      actions={<Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>}
+      actions={
+        <>
+          <Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>
+          {progress.value?.reviewers.length === 0 && (
+            <DeleteButton name={stage.name} begin={() => api.delete('/stages/{stage}', ids)} onDeleted={refresh} />
+          )}
+        </>
+      }
     >
       <Loaded from={progress}>
         {(value) => (

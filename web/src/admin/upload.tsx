@@ -166,6 +166,7 @@ function ImportReport({ operation: { id, kind, counts, report } }: { operation: 
           Unusable: counts.refused,
         }}
       />
+      {report?.repeats && <Note tone="warn">{report.repeats.sentence}</Note>}
       {report && (
         <details>
           <summary>

@@ -1,0 +1,103 @@
+/* Deleting unused definitions, an archived project, and the unfinished work of a former member. */
+#include "definition.h"
+#include "interrupt.h"
+
+enum { POLL_MS = 200 };
+
+static enum evd_ctl_exit stage_delete(struct evd_ctl *ctl) {
+    return evd_ctl_follow(ctl, EVD_CTL_PATH_DELETE_STAGE, evd_ctl_operand_id(ctl), NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_stage_delete = {
+    EVD_CTL_PROJECT_VERB("stage delete", "STAGE", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Delete a stage in which nobody has worked.",
+    .run = stage_delete,
+};
+
+static enum evd_ctl_exit profile_delete(struct evd_ctl *ctl) {
+    return evd_ctl_follow(ctl, EVD_CTL_PATH_DELETE_PROFILE, evd_ctl_operand_id(ctl), NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_profile_delete = {
+    EVD_CTL_PROJECT_VERB("profile delete", "PROFILE", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Delete a screening profile that has no stage and no votes.",
+    .run = profile_delete,
+};
+
+static enum evd_ctl_exit form_delete(struct evd_ctl *ctl) {
+    return evd_ctl_follow(ctl, EVD_CTL_PATH_DELETE_FORM, evd_ctl_operand_id(ctl), NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_form_delete = {
+    EVD_CTL_PROJECT_VERB("form delete", "FORM", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Delete a form that has no stage and no sessions.",
+    .run = form_delete,
+};
+
+static enum evd_ctl_exit project_delete(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_DELETE_PROJECT, evd_ctl_operand_id(ctl), NULL);
+    struct evd_ctl_answer response;
+    for (;;) {
+        enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+        if (status != EVD_CTL_DONE) return status;
+        if (strcmp(evd_ctl_member(response.json, "status"), "running") != 0) break;
+        evd_ctl_answer_done(&response);
+        if (!evd_ctl_pause_ms(POLL_MS))
+            return EVD_CTL_FAIL(ctl, "Interrupted. The deletion continues; repeat this command to wait for it.");
+        call = evd_ctl_call_of(ctl, EVD_CTL_PATH_PROJECT_DELETION, evd_ctl_operand_id(ctl), NULL);
+    }
+    if (!evd_ctl_print_json(ctl, &response)) evd_ctl_show_object(ctl, response.json, (const char *const[]){NULL});
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+/* The project is an operand, so that EVIDENCED_PROJECT never chooses it. */
+const struct evd_ctl_verb evd_ctl_verb_project_delete = {
+    .name = "project delete",
+    .operands = "PROJECT",
+    .operand = EVD_CTL_OPERAND_ID,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_READING,
+    .summary = "Delete an archived project with all its data. This cannot be undone.",
+    .details = "Waits until every record is erased. Backups keep the project.",
+    .run = project_delete,
+};
+
+/* A former member's work. */
+
+#define WORK_OPTIONS (EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(REVIEWER))
+
+static enum evd_ctl_exit send_for_session(struct evd_ctl *ctl, enum evd_ctl_path path, json_t *body) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, NULL, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = body == NULL ? EVD_CTL_DONE : evd_ctl_set_body(ctl, &call, body);
+    if (status == EVD_CTL_DONE) status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) evd_ctl_print_line(evd_ctl_member(response.json, "sessionId"));
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit draft_discard(struct evd_ctl *ctl) {
+    return send_for_session(ctl, EVD_CTL_PATH_DISCARD_DRAFT, NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_draft_discard = {
+    EVD_CTL_PROJECT_VERB("draft discard", "", TEXT, 0, EVD_CTL_CHANGING, WORK_OPTIONS),
+    .summary = "Discard the unsaved draft of somebody who is no longer a reviewer.",
+    .details = "Their saved versions stay. Prints the session's id.",
+    .run = draft_discard,
+};
+
+static enum evd_ctl_exit session_withdraw(struct evd_ctl *ctl) {
+    return send_for_session(ctl, EVD_CTL_PATH_RELEASE_PLACE,
+                            json_pack("{s:s}", "baseVersion", evd_ctl_operand_id(ctl)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_session_withdraw = {
+    EVD_CTL_PROJECT_VERB("session withdraw", "VERSION", ID, 1, EVD_CTL_CHANGING, WORK_OPTIONS),
+    .summary = "Withdraw a reviewer's saved session, which frees its slot.",
+    .details = "VERSION is the session's latest version, from `history`. Nothing is deleted. Prints the session's id.",
+    .run = session_withdraw,
+};
