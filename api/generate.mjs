@@ -422,6 +422,7 @@ function operation(command) {
     description: sentences.join('\n\n'),
     parameters: parameters(command),
   };
+  if (command.anonymous) made.security = [];
   if (hasBody) made.requestBody = requestBody(command);
   made.responses = { ...success(command), ...refusals(command) };
   made['x-command'] = command.name;

@@ -181,12 +181,11 @@ static struct evd_edge_reply *look_at(struct evd_edge_request *request) {
         return evd_edge_options(request, route.allow);
     }
     if (take_command(request, &route) == NULL) return refuse_method(request, route.allow);
-    struct evd_edge_reply *refusal = evd_edge_refuse_stranger(request);
+    struct evd_edge_reply *refusal = request->call.command->anonymous ? NULL : evd_edge_refuse_stranger(request);
     if (refusal == NULL) refusal = evd_edge_refuse_body(request);
-    if (refusal == NULL) refusal = refuse_room(request);
     if (refusal == NULL && atomic_load(&edge->runtime) == NULL)
         refusal = evd_edge_refuse(request, EVD_STORE_IS_UNAVAILABLE, EVD_TEXT("This instance is still starting."));
-    return refusal;
+    return refusal == NULL ? refuse_room(request) : refusal;
 }
 
 static struct evd_edge_request *request_new(const struct evd_edge_at *at, struct evd_http_exchange *exchange) {

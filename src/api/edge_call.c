@@ -53,7 +53,9 @@ void evd_edge_leave_with(struct evd_edge_request *request,
 /* Who. */
 
 /* Whoever speaks for many is not held to what one of them does: a proxy that was named, or one at a socket of ours. */
-static bool is_exempt(struct evd_edge *edge, struct evd_text address) {
+bool evd_edge_peer_is_proxy(const struct evd_edge_request *request) {
+    struct evd_edge *edge = request->edge;
+    struct evd_text address = request->exchange->peer;
     if (evd_text_equal(address, EVD_TEXT("unix"))) return true;
     (void)pthread_rwlock_rdlock(&edge->lock);
     bool exempt = evd_networks_contain(edge->proxies, edge->proxy_count, address);
@@ -63,7 +65,7 @@ static bool is_exempt(struct evd_edge *edge, struct evd_text address) {
 
 bool evd_edge_peer_may_try(struct evd_edge_request *request, bool failed) {
     struct evd_edge *edge = request->edge;
-    if (request->door == EVD_DOOR_CONTROL || is_exempt(edge, request->exchange->peer)) return true;
+    if (request->door == EVD_DOOR_CONTROL || evd_edge_peer_is_proxy(request)) return true;
     evd_uuid from = evd_network_client(request->exchange->peer);
     int64_t now_us = evd_clock_monotonic_us(edge->options.clock);
     if (failed) (void)evd_limiter_spend(edge->addresses, &stranger, from, now_us);
@@ -82,11 +84,11 @@ static struct evd_edge_reply *verify(struct evd_edge_request *request, bool on_w
     enum evd_token_refusal refusal;
     if (!evd_edge_peer_may_try(request, false))
         return too_busy(request, EVD_TEXT("Too many invalid tokens came from this address; please try again shortly."));
-    if (evd_keyring_verify(edge->options.keyring, request->token, now_ms, ret_identity, &refusal)) return NULL;
+    if (evd_keyring_verify(evd_edge_keyring(request), request->token, now_ms, ret_identity, &refusal)) return NULL;
     if (refusal == EVD_TOKEN_KEY_UNKNOWN && edge->options.provider != NULL) {
         if (!evd_provider_refresh(edge->options.provider, on_worker))
             return too_busy(request, EVD_TEXT("The token keys are being refreshed; please try again shortly."));
-        if (evd_keyring_verify(edge->options.keyring, request->token, now_ms, ret_identity, &refusal)) return NULL;
+        if (evd_keyring_verify(evd_edge_keyring(request), request->token, now_ms, ret_identity, &refusal)) return NULL;
     }
     if (refusal == EVD_TOKEN_NO_MEMORY) return evd_edge_problem_of(request, EVD_OUT_OF_MEMORY);
     (void)evd_edge_peer_may_try(request, true);
@@ -100,7 +102,7 @@ struct evd_edge_reply *evd_edge_refuse_token(struct evd_edge_request *request) {
     struct evd_identity identity;
     if (request->token.size_bytes == 0) return NULL; /* the operator */
     int64_t now_ms = evd_clock_wall_ms(edge->options.clock);
-    if (evd_keyring_recall(edge->options.keyring, request->token, now_ms, &identity)) return NULL;
+    if (evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity)) return NULL;
     return verify(request, false, &identity);
 }
 
@@ -115,7 +117,7 @@ static struct evd_edge_reply *authenticate(struct evd_edge_request *request) {
         return NULL;
     }
     int64_t now_ms = evd_clock_wall_ms(edge->options.clock);
-    if (!evd_keyring_recall(edge->options.keyring, request->token, now_ms, &identity)) {
+    if (!evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity)) {
         request->is_known = false;
         struct evd_edge_reply *refusal = verify(request, true, &identity);
         if (refusal != NULL) return refusal;
@@ -154,8 +156,10 @@ struct preparing {
 static void prepare(void *self) {
     struct preparing *preparing = self;
     struct evd_edge_request *request = preparing->request;
-    if (request->ticket_call == NULL) preparing->refusal = authenticate(request);
-    if (preparing->refusal == NULL) preparing->refusal = admit(request);
+    const struct evd_command *command = request->call.command;
+    if (!command->anonymous && request->ticket_call == NULL) preparing->refusal = authenticate(request);
+    if (!command->anonymous && preparing->refusal == NULL) preparing->refusal = admit(request);
+    if (command->uses_sign_in && preparing->refusal == NULL) preparing->refusal = evd_edge_take_sign_in(request);
     /* Waiters have their own limit. Counted here, they would keep their caller from using or releasing the lock. */
     if (request->call.command->scope == EVD_WRITES_LOCKS) evd_edge_leave(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take(request);
@@ -177,7 +181,7 @@ static void on_done(struct evd_call *call) {
     else if (call->command->commit == EVD_COMMIT_OPERATION && call->outcome.code == EVD_OK)
         evd_edge_operation_done(request);
     else
-        evd_edge_leave_with(request, evd_edge_call_reply);
+        evd_edge_leave_with(request, call->command->uses_sign_in ? evd_edge_sign_in_reply : evd_edge_call_reply);
 }
 
 static void run(struct evd_task *task) {

@@ -28,8 +28,9 @@ bool evd_edge_endless_continues(const struct evd_edge_request *request) {
     enum evd_token_refusal refusal;
     if (atomic_load(&edge->draining)) return false;
     if (request->ticket_call != NULL) return now_ms < request->ticket.stream_ends_ms;
-    return request->call.is_operator || evd_keyring_recall(edge->options.keyring, request->token, now_ms, &identity) ||
-           evd_keyring_verify(edge->options.keyring, request->token, now_ms, &identity, &refusal);
+    return request->call.is_operator ||
+           evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity) ||
+           evd_keyring_verify(evd_edge_keyring(request), request->token, now_ms, &identity, &refusal);
 }
 
 static void on_due(struct evd_operation_waiter *waiter) {

@@ -28,10 +28,11 @@ struct evd_edge {
     struct evd_limiter *subjects, *addresses;
     struct evd_edge_at doors[EVD_DOOR_COUNT];
     evd_uuid operator_id;
-    _Atomic(struct evd_runtime *) runtime; /* NULL: not started */
-    _Atomic(struct evd_store *) store;     /* NULL: no backups are made of it */
-    atomic_bool backs_up;                  /* one is being made */
-    atomic_int ready;                      /* enum evd_outcome_code */
+    _Atomic(struct evd_runtime *) runtime;            /* NULL: not started */
+    _Atomic(struct evd_store *) store;                /* NULL: no backups are made of it */
+    _Atomic(const struct evd_edge_sign_in *) sign_in; /* NULL: off */
+    atomic_bool backs_up;                             /* one is being made */
+    atomic_int ready;                                 /* enum evd_outcome_code */
     atomic_bool draining;
     atomic_size_t open_streams; /* endless ones */
 
@@ -160,6 +161,17 @@ struct evd_edge_reply *evd_edge_page(struct evd_edge_request *request);
 bool evd_edge_is_console(const struct evd_edge_request *request);
 struct evd_edge_reply *evd_edge_console_page(struct evd_edge_request *request);
 
+/* edge_sign_in.c */
+
+/** The keyring that verifies the request's token: built-in sign-in's, or the configured one. */
+struct evd_keyring *evd_edge_keyring(const struct evd_edge_request *request);
+
+/** Prepares a command that `uses_sign_in`, and admits an anonymous one. NULL, or the refusal. */
+struct evd_edge_reply *evd_edge_take_sign_in(struct evd_edge_request *request);
+
+/** The response to such a command, with its cookie. Queues its mail. */
+struct evd_edge_reply *evd_edge_sign_in_reply(struct evd_edge_request *request);
+
 /* edge_body.c */
 
 /** Is there a body as the command takes it, by what the head says of it? NULL, or the refusal. Sets the call's media.
@@ -181,6 +193,9 @@ struct evd_edge_reply *evd_edge_take(struct evd_edge_request *request);
 struct evd_edge_reply *evd_edge_take_lock_token(struct evd_edge_request *request);
 
 /* edge_call.c */
+
+/** Is the peer a trusted proxy, which speaks for many clients? */
+bool evd_edge_peer_is_proxy(const struct evd_edge_request *request);
 
 /** False once the peer has failed to authenticate too often. `failed` counts one more failure. */
 bool evd_edge_peer_may_try(struct evd_edge_request *request, bool failed);

@@ -130,5 +130,6 @@ enum evd_token_refusal evd_token_claims_judge(const json_t *claims, const struct
         .may_create_projects = may_create || has_creator_role(claims, rules),
         .expires_ms = times.expires_ms,
     };
+    if (rules->is_own_issuer) (void)evd_uuid_parse(subject, &ret_identity->investigator);
     return EVD_TOKEN_NOT_REFUSED;
 }

@@ -22,6 +22,7 @@ enum {
     SIGNATURE_TEXT_BYTES = EVD_BASE64URL_TEXT_BYTES(SIGNATURE_BYTES),
     KEY_FILE_BYTES = 4096,
     HEADER_BYTES = 128,
+    JWKS_BYTES = 512,
     PAYLOAD_BYTES = EVD_BASE64URL_DECODED_BYTES(EVD_LIMIT_TOKEN_BYTES),
     KEY_DEPTH = 4,
     KEY_VALUES = 64,
@@ -31,6 +32,7 @@ struct evd_mint_key {
     EVP_PKEY *pair;
     char id[HALF_TEXT_BYTES + 1];
     char public_text[HALF_TEXT_BYTES + 1];
+    char header[EVD_BASE64URL_TEXT_BYTES(HEADER_BYTES) + 1]; /* of its tokens, encoded */
 };
 
 static bool failed(char ret_error[ERROR_BYTES], const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -62,7 +64,18 @@ static struct evd_mint_key *key_new(EVP_PKEY *pair) {
         snprintf(canonical, sizeof canonical, "{\"crv\":\"Ed25519\",\"kty\":\"OKP\",\"x\":\"%s\"}", key->public_text);
     struct evd_sha256 thumbprint = evd_sha256_of(canonical, (size_t)size);
     (void)evd_base64url_encode(thumbprint.bytes, sizeof thumbprint.bytes, key->id);
+    size = snprintf(canonical, sizeof canonical, "{\"alg\":\"EdDSA\",\"typ\":\"JWT\",\"kid\":\"%s\"}", key->id);
+    (void)evd_base64url_encode(canonical, (size_t)size, key->header);
     return key;
+}
+
+struct evd_mint_key *evd_mint_key_from_seed(struct evd_text seed) {
+    return key_new(
+        EVP_PKEY_new_raw_private_key_ex(NULL, "ED25519", NULL, (const uint8_t *)seed.bytes, seed.size_bytes));
+}
+
+bool evd_mint_key_is_named_by(const struct evd_mint_key *key, struct evd_text token) {
+    return evd_text_starts_with(token, evd_text_from(key->header));
 }
 
 void evd_mint_key_close(struct evd_mint_key *key) {
@@ -121,12 +134,22 @@ static bool private_create(const struct evd_mint_key *key, const char *path, cha
     return made;
 }
 
-static bool public_create(const struct evd_mint_key *key, const char *path, char ret_error[ERROR_BYTES]) {
-    char text[512];
-    (void)snprintf(text, sizeof text,
+static void jwks_print(const struct evd_mint_key *key, char ret_text[JWKS_BYTES]) {
+    (void)snprintf(ret_text, JWKS_BYTES,
                    "{\"keys\":[{\"kty\":\"OKP\",\"crv\":\"Ed25519\",\"alg\":\"EdDSA\",\"use\":\"sig\",\"kid\":\"%s\","
                    "\"x\":\"%s\"}]}\n",
                    key->id, key->public_text);
+}
+
+struct evd_jwks *evd_mint_key_jwks(const struct evd_mint_key *key) {
+    char text[JWKS_BYTES], error[ERROR_BYTES];
+    jwks_print(key, text);
+    return evd_jwks_new(evd_text_from(text), error);
+}
+
+static bool public_create(const struct evd_mint_key *key, const char *path, char ret_error[ERROR_BYTES]) {
+    char text[JWKS_BYTES];
+    jwks_print(key, text);
     return file_create(path, S_IRUSR | S_IWUSR | S_IRGRP | S_IROTH, text, ret_error);
 }
 
@@ -176,7 +199,7 @@ static struct evd_mint_key *key_from(const json_t *jwk) {
     struct evd_text public_text = evd_strict_json_text(json_object_get(jwk, "x"));
     if (!evd_text_equal(type, EVD_TEXT("OKP")) || !evd_text_equal(curve, EVD_TEXT("Ed25519"))) return NULL;
     if (!half_read(jwk, "d", half)) return NULL;
-    struct evd_mint_key *key = key_new(EVP_PKEY_new_raw_private_key_ex(NULL, "ED25519", NULL, half, sizeof half));
+    struct evd_mint_key *key = evd_mint_key_from_seed((struct evd_text){(const char *)half, sizeof half});
     OPENSSL_cleanse(half, sizeof half);
     if (key == NULL || evd_text_equal(public_text, evd_text_from(key->public_text))) return key;
     evd_mint_key_close(key);
@@ -205,7 +228,9 @@ static bool claims_fault(const struct evd_mint_claims *claims, char ret_error[ER
     } texts[] = {{"issuer", claims->issuer, 1, EVD_MINT_TEXT_BYTES},
                  {"audience", claims->audience, 1, EVD_MINT_TEXT_BYTES},
                  {"subject", claims->subject, 1, EVD_TOKEN_SUBJECT_BYTES},
-                 {"scope", claims->scope, 0, EVD_MINT_TEXT_BYTES}};
+                 {"scope", claims->scope, 0, EVD_MINT_TEXT_BYTES},
+                 {"email", claims->email, 0, EVD_MINT_TEXT_BYTES},
+                 {"session", claims->session, 0, EVD_MINT_TEXT_BYTES}};
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
         size_t size_bytes = texts[i].text.size_bytes;
         if (size_bytes < texts[i].least_bytes || size_bytes > texts[i].most_bytes)
@@ -220,6 +245,10 @@ static bool claims_fault(const struct evd_mint_claims *claims, char ret_error[ER
     return false;
 }
 
+static bool add_optional(json_t *object, const char *name, struct evd_text value) {
+    return value.size_bytes == 0 || json_object_set_new(object, name, json_stringn(value.bytes, value.size_bytes)) == 0;
+}
+
 /* The claims as JSON; 0 when there is no memory or they do not fit. */
 static size_t payload_print(const struct evd_mint_claims *claims, char payload[PAYLOAD_BYTES]) {
     json_int_t issued = claims->issued_ms / 1000;
@@ -228,8 +257,8 @@ static size_t payload_print(const struct evd_mint_claims *claims, char payload[P
                   claims->audience.bytes, claims->audience.size_bytes, "sub", claims->subject.bytes,
                   claims->subject.size_bytes, "iat", issued, "exp", issued + (json_int_t)claims->life_seconds);
     size_t size_bytes = 0;
-    if (claims->scope.size_bytes == 0 ||
-        json_object_set_new(object, "scope", json_stringn(claims->scope.bytes, claims->scope.size_bytes)) == 0)
+    if (add_optional(object, "scope", claims->scope) && add_optional(object, "email", claims->email) &&
+        add_optional(object, "sid", claims->session))
         size_bytes = json_dumpb(object, payload, PAYLOAD_BYTES, JSON_COMPACT);
     json_decref(object);
     return size_bytes > PAYLOAD_BYTES ? 0 : size_bytes;
@@ -247,16 +276,14 @@ static bool sign(const struct evd_mint_key *key, const char *message, size_t mes
 
 bool evd_mint_token(const struct evd_mint_key *key, const struct evd_mint_claims *claims,
                     char ret_token[EVD_LIMIT_TOKEN_BYTES + 1], char ret_error[ERROR_BYTES]) {
-    char header[HEADER_BYTES], payload[PAYLOAD_BYTES];
+    char payload[PAYLOAD_BYTES];
     char token[EVD_BASE64URL_TEXT_BYTES(HEADER_BYTES) + EVD_BASE64URL_TEXT_BYTES(PAYLOAD_BYTES) + SIGNATURE_TEXT_BYTES +
                3];
     uint8_t signature[SIGNATURE_BYTES];
     if (claims_fault(claims, ret_error)) return false;
     size_t payload_bytes = payload_print(claims, payload);
-    int header_bytes = snprintf(header, sizeof header, "{\"alg\":\"EdDSA\",\"typ\":\"JWT\",\"kid\":\"%s\"}", key->id);
     if (payload_bytes == 0) return failed(ret_error, "The claims exceed the token size limit of 16 KiB.");
-    size_t size_bytes = evd_base64url_encode(header, (size_t)header_bytes, token);
-    token[size_bytes++] = '.';
+    size_t size_bytes = (size_t)snprintf(token, sizeof token, "%s.", key->header);
     size_bytes += evd_base64url_encode(payload, payload_bytes, token + size_bytes);
     if (!sign(key, token, size_bytes, signature)) return failed(ret_error, "OpenSSL cannot sign with this key.");
     token[size_bytes++] = '.';

@@ -400,6 +400,7 @@ static void check_door(struct reading *reading, enum evd_config_option door) {
     if (action != EVD_ACTION_SERVE && action != EVD_ACTION_CHECK) return;
     if (reading->is_wrong[door] || reading->is_wrong[EVD_CONFIG_TOKEN_JWKS]) return;
     if (evd_config_is_local(value->text) || !is_empty(reading, EVD_CONFIG_TOKEN_JWKS)) return;
+    if (!is_empty(reading, EVD_CONFIG_SIGN_IN_URL)) return;
     COMPLAIN(reading, EVD_TEXT_FMT ": %s is not a loopback address, so it needs token-jwks for authentication",
              EVD_TEXT_ARG(value->origin), evd_config_rows[door].name);
 }
@@ -418,6 +419,15 @@ static void check_tokens(struct reading *reading) {
                      EVD_TEXT_ARG(set->origin), evd_config_rows[together[i]].name);
 }
 
+static void check_sign_in(struct reading *reading) {
+    const struct evd_config_value *url = &reading->config->values[EVD_CONFIG_SIGN_IN_URL];
+    if (is_empty(reading, EVD_CONFIG_SIGN_IN_URL) || evd_config_is_sign_in_url(url->text)) return;
+    COMPLAIN(reading,
+             EVD_TEXT_FMT ": expected loopback, or an origin such as https://reviews.example.org: in lower case, "
+                          "without a path, and https unless the host is localhost or 127.0.0.1",
+             EVD_TEXT_ARG(url->origin));
+}
+
 static void check_store(struct reading *reading) {
     const struct evd_config_value *password = &reading->config->values[EVD_CONFIG_STORE_PASSWORD_FILE];
     if (is_empty(reading, EVD_CONFIG_STORE_PASSWORD_FILE) || reading->is_wrong[EVD_CONFIG_STORE]) return;
@@ -434,6 +444,7 @@ static void check_rules(struct reading *reading) {
     check_door(reading, EVD_CONFIG_LISTEN);
     check_door(reading, EVD_CONFIG_ADMIN_LISTEN);
     check_tokens(reading);
+    check_sign_in(reading);
     check_store(reading);
     if (!wrong[EVD_CONFIG_LISTEN] && !wrong[EVD_CONFIG_ADMIN_LISTEN] && evd_text_equal(listen, admin) &&
         !ends_with(listen, EVD_TEXT(":0")))

@@ -57,4 +57,7 @@ bool evd_config_names_user(struct evd_text store);
 /** Does a door at this (valid) address open to this host alone? An inherited descriptor might be anything: no. */
 bool evd_config_is_local(struct evd_text address);
 
+/** Is it `loopback`, an https origin, or an http origin on this machine? */
+bool evd_config_is_sign_in_url(struct evd_text text);
+
 #endif

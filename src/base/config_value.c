@@ -97,6 +97,17 @@ static bool is_origin(struct evd_text text) {
     return colon > 0 && fits && port != (secure ? 443 : 80);
 }
 
+/* Browsers keep cookies private only over https, or on their own machine. */
+bool evd_config_is_sign_in_url(struct evd_text text) {
+    enum { ORIGIN_BYTES = 300 };
+    if (evd_text_equal(text, EVD_TEXT("loopback"))) return true;
+    if (text.size_bytes > ORIGIN_BYTES || !is_origin(text)) return false;
+    if (evd_text_starts_with(text, EVD_TEXT("https://"))) return true;
+    struct evd_text host = cut(text, strlen("http://"), text.size_bytes);
+    if (first_of(host, ':') != SIZE_MAX) host = cut(host, 0, first_of(host, ':'));
+    return evd_text_equal(host, EVD_TEXT("localhost")) || evd_text_equal(host, EVD_TEXT("127.0.0.1"));
+}
+
 static bool is_network(struct evd_text text) {
     uint8_t bytes[sizeof(struct in6_addr)];
     size_t slash = first_of(text, '/');

@@ -1,4 +1,4 @@
-/* The caller's identity, erasure and invitations. */
+/* The caller's identity, sign-in links, erasure and invitations. */
 #include "body.h"
 
 #include "evidenced/base/random.h"
@@ -19,6 +19,40 @@ const struct evd_ctl_verb evd_ctl_verb_whoami = {
     .run = whoami,
 };
 
+static enum evd_ctl_exit sign_in_link(struct evd_ctl *ctl) {
+    bool is_new = evd_ctl_has(ctl, EVD_CTL_OPTION_NEW_ACCOUNT);
+    if (is_new && ctl->operand_count > 0) return evd_ctl_misuse(ctl, "give an INVESTIGATOR or --new-account, not both");
+    const char *investigator = ctl->operand_count == 0 ? NULL : evd_ctl_canonical_id(ctl, ctl->operands[0]);
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_SIGN_IN_LINK, NULL, NULL);
+    json_t *body = json_pack("{s:s*, s:b, s:b, s:I}", "investigatorId", investigator, "newAccount", is_new,
+                             "canCreateProjects", evd_ctl_has(ctl, EVD_CTL_OPTION_CREATOR), "expiresInHours",
+                             (json_int_t)evd_ctl_number(ctl, EVD_CTL_OPTION_LINK_EXPIRES_IN, 1));
+    struct evd_ctl_answer answer;
+    enum evd_ctl_exit status = evd_ctl_send(ctl, &call, body, &answer);
+    if (status != EVD_CTL_DONE) return status;
+    const char *name = evd_ctl_member(answer.json, "name");
+    if (!evd_ctl_print_json(ctl, &answer)) {
+        if (name[0] != '\0') evd_ctl_complain(ctl, "this link signs in as %s; give it to nobody else", name);
+        evd_ctl_print_line(evd_ctl_member(answer.json, "url"));
+    }
+    evd_ctl_answer_done(&answer);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_sign_in_link = {
+    .name = "sign-in-link",
+    .operands = "[INVESTIGATOR]",
+    .operand = EVD_CTL_OPERAND_ID,
+    .most = 1,
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(NEW_ACCOUNT) | EVD_CTL_TAKES(CREATOR) | EVD_CTL_TAKES(LINK_EXPIRES_IN),
+    .summary = "Print a single-use link that signs a browser in.",
+    .details =
+        "Without INVESTIGATOR the link is for the owner: the first account, which may create projects. It "
+        "revokes the link printed before for that person. Needs the control socket and the daemon's sign-in-url.",
+    .example = "evidencectl sign-in-link",
+    .run = sign_in_link,
+};
+
 static enum evd_ctl_exit erase(struct evd_ctl *ctl) {
     return evd_ctl_show(ctl, EVD_CTL_PATH_ERASE_PERSON, evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
 }
@@ -27,7 +61,7 @@ const struct evd_ctl_verb evd_ctl_verb_person_erase = {
     .name = "person erase",
     ONE_ID("INVESTIGATOR"),
     .takes = EVD_CTL_READING,
-    .summary = "Erase a person's name and address. Their work and roles remain.",
+    .summary = "Erase a person's name and address, and end their sessions. Their work and roles remain.",
     .details = "Erasing another person needs the control socket.",
     .run = erase,
 };

@@ -170,12 +170,16 @@ static bool open_door(struct evd_daemon *daemon, enum evd_edge_door door, const 
     return daemon->servers[door] != NULL || evd_daemon_fail(ret_error, "%s", error);
 }
 
+static bool can_authenticate(struct evd_daemon *daemon) {
+    return evd_keyring_count(daemon->keyring) > 0 || text_of(daemon, EVD_CONFIG_SIGN_IN_URL)[0] != '\0';
+}
+
 /* Of one that is handed over nobody knows who can reach it: as for `fd:`, there must be keys. */
 static bool take_socket(struct evd_daemon *daemon, char *ret_error) {
     if (!evd_systemd_socket(daemon->handed))
         return evd_daemon_fail(ret_error,
                                "Socket activation passed more than one socket; only the API socket is supported.");
-    return daemon->handed[0] == '\0' || evd_keyring_count(daemon->keyring) > 0 ||
+    return daemon->handed[0] == '\0' || can_authenticate(daemon) ||
            evd_daemon_fail(ret_error, "Socket activation needs token-jwks for authentication.");
 }
 
@@ -238,7 +242,7 @@ static void log_start(struct evd_daemon *daemon) {
         EVD_LOG_FIELD_TEXT("admin", evd_config_text(daemon->config, EVD_CONFIG_ADMIN_LISTEN)),
         EVD_LOG_FIELD_TEXT("control", evd_config_text(daemon->config, EVD_CONFIG_CONTROL)),
     };
-    if (evd_keyring_count(daemon->keyring) == 0) evd_log_event(daemon->log, EVD_LOG_WARN, "no-token-keys", &keyless, 1);
+    if (!can_authenticate(daemon)) evd_log_event(daemon->log, EVD_LOG_WARN, "no-token-keys", &keyless, 1);
     if (daemon->provider == NULL && evd_keyring_skipped(daemon->keyring).count > 0) evd_daemon_log_keys(daemon);
     evd_log_event(daemon->log, EVD_LOG_INFO, "listening", fields, sizeof fields / sizeof *fields);
 }
@@ -251,7 +255,7 @@ static bool open_all(struct evd_daemon *daemon, int log_fd, char *ret_error) {
     if (!make_data(daemon, ret_error) || !open_keyring(daemon, ret_error) || !open_edge(daemon, ret_error) ||
         !open_spool(daemon, ret_error) || !open_doors(daemon, ret_error) || !evd_daemon_open_store(daemon, ret_error))
         return false;
-    if (!evd_daemon_check_origin(daemon, ret_error)) return false;
+    if (!evd_daemon_check_origin(daemon, ret_error) || !evd_daemon_open_sign_in(daemon, ret_error)) return false;
     open_runtime(daemon);
     return evd_daemon_open_mailer(daemon, ret_error) && evd_daemon_open_locks(daemon, ret_error);
 }
@@ -274,6 +278,7 @@ static void close_all(struct evd_daemon *daemon) {
     evd_runtime_close(daemon->runtime);
     if (daemon->store != NULL) evd_store_close(daemon->store);
     evd_edge_free(daemon->edge);
+    evd_daemon_close_sign_in(daemon);
     evd_console_close(daemon->console);
     evd_operations_free(daemon->operations);
     evd_provider_close(daemon->provider);

@@ -1,6 +1,7 @@
 #include "daemon_call.h"
 
 #include "evidenced/base/clock.h"
+#include "evidenced/base/random.h"
 
 static void on_done(struct evd_call *call) {
     (void)sem_post(call->owner);
@@ -43,4 +44,9 @@ enum evd_outcome_code evd_daemon_call(struct evd_runtime *runtime, const struct 
     enum evd_outcome_code code = evd_daemon_call_run(&own, runtime);
     evd_daemon_call_done(&own);
     return code;
+}
+
+struct evd_runtime *evd_daemon_open_lone_runtime(struct evd_store *store) {
+    return evd_runtime_open(&(struct evd_runtime_options){
+        .store = store, .clock = evd_clock_system(), .random = evd_random_system(), .workers = 1, .queue = 1});
 }

@@ -12,6 +12,9 @@ struct evd_daemon_call {
     sem_t finished;
 };
 
+/** For the calls of a start or restore. It is outside the fleet, so it does not wait for dead instances to expire. */
+struct evd_runtime *evd_daemon_open_lone_runtime(struct evd_store *store);
+
 /** A background call with the operator's rights. Borrows `request`. */
 void evd_daemon_call_init(struct evd_daemon_call *own, const struct evd_command *command, evd_uuid project,
                           void *request);

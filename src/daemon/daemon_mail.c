@@ -44,6 +44,8 @@ bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON
                                                .ca_file = evd_config_text(config, EVD_CONFIG_SMTP_CA_FILE).bytes,
                                                .requires_tls = tls != NO_TLS,
                                                .attempted = on_attempted,
+                                               .next_message = evd_daemon_next_link,
+                                               .message_attempted = evd_daemon_link_mailed,
                                                .self = daemon};
     if (server[0] == '\0') return true;
     if (strpbrk(server, "/@?# ") != NULL || strchr(server, ':') == NULL || strlen(server) > EVD_MAIL_ADDRESS_BYTES)

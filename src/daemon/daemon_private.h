@@ -23,6 +23,7 @@
 #include <stdatomic.h>
 #include <uv.h>
 
+struct evd_message;
 struct evd_mongo_options;
 
 enum { EVD_DAEMON_ADDRESS_BYTES = 128 };
@@ -48,6 +49,7 @@ struct evd_daemon {
     struct evd_store *store;
     struct evd_runtime *runtime;
     struct evd_daemon_locks *locks;         /* NULL: not a node of a lock cluster */
+    struct evd_daemon_sign_in *sign_in;     /* NULL: built-in sign-in is off */
     struct evd_mailer *mailer;              /* NULL: no mail is sent */
     struct evd_driver *driver;              /* of operations */
     struct evd_checker *checker;            /* of integrity */
@@ -88,6 +90,16 @@ void evd_daemon_reload(struct evd_daemon *daemon);
 
 /** Read the key set when its file has changed. */
 void evd_daemon_watch_keys(struct evd_daemon *daemon);
+
+/* daemon_sign_in.c */
+
+/** Turns built-in sign-in on, if it is configured. After the API listens and the store is open, before the runtime. */
+bool evd_daemon_open_sign_in(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+void evd_daemon_close_sign_in(struct evd_daemon *daemon);
+
+/** The mailer's `next_message` and `message_attempted`; `self` is the daemon. */
+bool evd_daemon_next_link(void *self, struct evd_message *ret_message);
+void evd_daemon_link_mailed(void *self, const char *error, long status);
 
 /* daemon_store.c */
 

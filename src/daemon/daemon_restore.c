@@ -11,6 +11,7 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/random.h"
 #include "evidenced/commands/integrity.h"
+#include "evidenced/commands/sign_in.h"
 #include "evidenced/records/dictionary.h"
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/transfer.h"
@@ -34,12 +35,6 @@ static bool sync_directory(const char *path) {
     return synced;
 }
 
-/* Outside the fleet, so that it need not wait for the backup's dead instances to expire. */
-static struct evd_runtime *open_runtime(struct evd_store *store) {
-    return evd_runtime_open(&(struct evd_runtime_options){
-        .store = store, .clock = evd_clock_system(), .random = evd_random_system(), .workers = 1, .queue = 1});
-}
-
 static bool run(struct evd_runtime *runtime, const struct evd_command *command, evd_uuid project, void *request,
                 char *ret_error) {
     enum evd_outcome_code code = evd_daemon_call(runtime, command, project, request);
@@ -47,14 +42,15 @@ static bool run(struct evd_runtime *runtime, const struct evd_command *command, 
                                              command->name, evd_outcome_entry_of(code)->detail);
 }
 
-static bool record_in_projects(struct evd_runtime *runtime, struct evd_restore *restore, char *ret_error) {
+static bool record_restore(struct evd_runtime *runtime, struct evd_restore *restore, char *ret_error) {
     struct evd_check_page page = {0};
     do {
         if (!run(runtime, &evd_list_checks, evd_uuid_nil(), &page, ret_error)) return false;
         for (size_t i = 0; i < page.count; i++)
             if (!run(runtime, &evd_record_restore, page.items[i].id, restore, ret_error)) return false;
     } while (page.count == EVD_CHECK_PAGE);
-    return true;
+    /* The backup may hold sessions and links that have since been ended or used. */
+    return run(runtime, &evd_replace_sign_in_key, evd_uuid_nil(), restore, ret_error);
 }
 
 static bool record_in_embedded(const char *directory, enum evd_restore_reason reason, char *ret_error) {
@@ -64,9 +60,9 @@ static bool record_in_embedded(const char *directory, enum evd_restore_reason re
                                                  .free_bytes_floor = EVD_MIB}; /* it writes little */
     struct evd_store *store = evd_embedded_open(&options, ret_error);
     if (store == NULL) return false;
-    struct evd_runtime *runtime = open_runtime(store);
+    struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
     bool recorded =
-        record_in_projects(runtime, &(struct evd_restore){evd_uuid_random(evd_random_system()), reason}, ret_error);
+        record_restore(runtime, &(struct evd_restore){evd_uuid_random(evd_random_system()), reason}, ret_error);
     evd_runtime_close(runtime);
     evd_store_close(store);
     return recorded;
@@ -84,7 +80,7 @@ static bool update_origin(struct evd_runtime *runtime, evd_uuid fingerprint, str
     if (restore == NULL && evd_uuid_equal(origin.fingerprint, fingerprint)) return true;
     if (restore == NULL && !evd_uuid_is_nil(origin.fingerprint)) restore = &detected;
     origin.fingerprint = fingerprint;
-    return (restore == NULL || record_in_projects(runtime, restore, ret_error)) &&
+    return (restore == NULL || record_restore(runtime, restore, ret_error)) &&
            run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
 }
 
@@ -96,7 +92,7 @@ static bool record_in_mongodb(struct evd_store *store, struct evd_restore *decla
         evd_store_complaint(store, complaint);
         return evd_daemon_fail(ret_error, "Cannot list the MongoDB collections: %s.", complaint);
     }
-    struct evd_runtime *runtime = open_runtime(store);
+    struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
     bool recorded = update_origin(runtime, fingerprint, declared, ret_error);
     evd_runtime_close(runtime);
     return recorded;

@@ -4,10 +4,12 @@
 #include "evidenced/domain/authority.h"
 
 enum evd_invitation_state evd_invitation_state_of(const struct evd_invitation *invitation,
-                                                  const struct evd_membership *inviter, int64_t now_ms) {
+                                                  const struct evd_membership *inviter, int64_t restored_ms,
+                                                  int64_t now_ms) {
     if (!evd_uuid_is_nil(invitation->accepted_by)) return EVD_INVITATION_ACCEPTED;
     if (!evd_uuid_is_nil(invitation->revoked_by)) return EVD_INVITATION_REVOKED;
     if (now_ms >= invitation->expires_at) return EVD_INVITATION_EXPIRED;
+    if (invitation->created_at < restored_ms) return EVD_INVITATION_REVOKED;
     return invitation->from_operator || evd_authority_has(inviter, EVD_CAN_ADMINISTER) ? EVD_INVITATION_PENDING
                                                                                        : EVD_INVITATION_REVOKED;
 }
@@ -15,8 +17,8 @@ enum evd_invitation_state evd_invitation_state_of(const struct evd_invitation *i
 #define REFUSED(why) evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This invitation " why ". Ask for a new one."))
 
 struct evd_outcome evd_invitation_admit(const struct evd_invitation *invitation, const struct evd_membership *inviter,
-                                        const struct evd_membership *invitee, int64_t now_ms) {
-    enum evd_invitation_state state = evd_invitation_state_of(invitation, inviter, now_ms);
+                                        const struct evd_membership *invitee, int64_t restored_ms, int64_t now_ms) {
+    enum evd_invitation_state state = evd_invitation_state_of(invitation, inviter, restored_ms, now_ms);
     bool is_member = evd_authority_is_member(invitee);
     if (is_member && evd_uuid_equal(invitee->investigator, invitation->accepted_by)) return evd_ok();
     if (state == EVD_INVITATION_ACCEPTED) return REFUSED("has already been used");

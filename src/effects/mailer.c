@@ -2,6 +2,7 @@
 
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
+#include "evidenced/base/random.h"
 #include "evidenced/domain/notice.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/runtime.h"
@@ -14,7 +15,7 @@
 
 enum {
     POLL_MS = 1000,
-    BODY_BYTES = EVD_LIMIT_NAME_BYTES + 512,
+    BODY_BYTES = sizeof((struct evd_message *)NULL)->body,
     MESSAGE_BYTES = 2048 + 2 * BODY_BYTES,
     BASE64_LINE_INPUT_BYTES = 57,
 };
@@ -41,21 +42,21 @@ static size_t format_body(const struct evd_mail *mail, char ret_body[BODY_BYTES]
 }
 
 /* User text occurs only in the base64 body. A repeated delivery has the same Message-ID. */
-static size_t format_message(const struct evd_mailer_options *options, const struct evd_mail *mail,
-                             char ret_message[MESSAGE_BYTES]) {
-    char id[EVD_UUID_TEXT_BYTES + 1], date[sizeof "Mon, 01 Jan 2000 00:00:00 +0000"], body[BODY_BYTES];
+static size_t format_message(const struct evd_mailer_options *options, const struct evd_message *message,
+                             evd_uuid message_id, char ret_message[MESSAGE_BYTES]) {
+    char id[EVD_UUID_TEXT_BYTES + 1], date[sizeof "Mon, 01 Jan 2000 00:00:00 +0000"];
+    const char *body = message->body;
     time_t now = (time_t)(evd_clock_wall_ms(options->clock) / 1000);
     struct tm utc;
     (void)strftime(date, sizeof date, "%a, %d %b %Y %H:%M:%S +0000", gmtime_r(&now, &utc));
-    evd_uuid_format(mail->intent->base.id, id);
+    evd_uuid_format(message_id, id);
     size_t size =
         (size_t)snprintf(ret_message, MESSAGE_BYTES,
-                         "Date: %s\r\nFrom: %s\r\nTo: %.*s\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n"
+                         "Date: %s\r\nFrom: %s\r\nTo: %s\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n"
                          "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
                          "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n",
-                         date, options->from, (int)mail->address.size_bytes, mail->address.bytes,
-                         evd_notice_message(mail->intent->content), id, strchr(options->from, '@'));
-    for (size_t at = 0, body_bytes = format_body(mail, body); at < body_bytes; at += BASE64_LINE_INPUT_BYTES) {
+                         date, options->from, message->address, message->subject, id, strchr(options->from, '@'));
+    for (size_t at = 0, body_bytes = strlen(body); at < body_bytes; at += BASE64_LINE_INPUT_BYTES) {
         size_t bytes = body_bytes - at < BASE64_LINE_INPUT_BYTES ? body_bytes - at : BASE64_LINE_INPUT_BYTES;
         size += (size_t)EVP_EncodeBlock((uint8_t *)ret_message + size, (const uint8_t *)body + at, (int)bytes);
         ret_message[size++] = '\r';
@@ -64,18 +65,35 @@ static size_t format_message(const struct evd_mailer_options *options, const str
     return size;
 }
 
-static CURLcode send_mail(const struct evd_mailer *mailer, const struct evd_mail *mail) {
-    char message[MESSAGE_BYTES], address[EVD_MAIL_ADDRESS_BYTES + 1];
-    (void)snprintf(address, sizeof address, "%.*s", (int)mail->address.size_bytes, mail->address.bytes);
-    FILE *input = fmemopen(message, format_message(&mailer->options, mail, message), "r");
+static CURLcode send_message(const struct evd_mailer *mailer, const struct evd_message *message, evd_uuid id) {
+    char text[MESSAGE_BYTES];
+    FILE *input = fmemopen(text, format_message(&mailer->options, message, id, text), "r");
     if (input == NULL) return CURLE_OUT_OF_MEMORY;
-    struct curl_slist *recipients = curl_slist_append(NULL, address);
+    struct curl_slist *recipients = curl_slist_append(NULL, message->address);
     (void)curl_easy_setopt(mailer->curl, CURLOPT_MAIL_RCPT, recipients);
     (void)curl_easy_setopt(mailer->curl, CURLOPT_READDATA, input);
     CURLcode code = recipients == NULL ? CURLE_OUT_OF_MEMORY : curl_easy_perform(mailer->curl);
     curl_slist_free_all(recipients);
     (void)fclose(input);
     return code;
+}
+
+static CURLcode send_mail(const struct evd_mailer *mailer, const struct evd_mail *mail) {
+    struct evd_message message = {.subject = evd_notice_message(mail->intent->content)};
+    (void)snprintf(message.address, sizeof message.address, EVD_TEXT_FMT, EVD_TEXT_ARG(mail->address));
+    (void)format_body(mail, message.body);
+    return send_message(mailer, &message, mail->intent->base.id);
+}
+
+static bool send_unstored(const struct evd_mailer *mailer) {
+    const struct evd_mailer_options *options = &mailer->options;
+    struct evd_message message;
+    long status = 0;
+    if (options->next_message == NULL || !options->next_message(options->self, &message)) return false;
+    CURLcode code = send_message(mailer, &message, evd_uuid_random(evd_random_system()));
+    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
+    options->message_attempted(options->self, code == CURLE_OK ? NULL : curl_easy_strerror(code), status);
+    return true;
 }
 
 static void on_call_done(struct evd_call *call) {
@@ -141,7 +159,7 @@ static void *run_thread(void *self) {
     (void)sigfillset(&all);
     (void)pthread_sigmask(SIG_BLOCK, &all, NULL);
     while (!atomic_load(&mailer->stopping)) {
-        if (dispatch_one(mailer, &run)) continue;
+        if (send_unstored(mailer) || dispatch_one(mailer, &run)) continue;
         run.skipped = 0;
         (void)pthread_mutex_lock(&mailer->mutex);
         if (!atomic_load(&mailer->stopping)) evd_condition_wait(&mailer->changed, &mailer->mutex, POLL_MS);

@@ -38,11 +38,11 @@ static struct evd_text path_of(struct evd_call *call) {
     return evd_buffer_text(&path);
 }
 
-/* Appends the member and a comma, unless it is absent. False: it is secret or too long. */
+/* Appends the member and a comma, unless it is absent. False: it is secret, personal or too long. */
 static bool add_member(const struct evd_field *field, const void *request, struct evd_buffer *to) {
     const void *value = (const uint8_t *)request + field->offset;
     size_t start = to->size_bytes;
-    if (strcmp(field->key, "secret") == 0) return false;
+    if (strcmp(field->key, "secret") == 0 || strcmp(field->key, "device") == 0) return false;
     if (field->kind == EVD_KIND_LIST && ((const struct evd_list *)value)->count > LIST_ITEMS) return false;
     evd_json_write_members(&(struct evd_type){.fields = field, .field_count = 1}, request, to);
     bool fits = to->size_bytes - start <= MEMBER_BYTES;

@@ -18,3 +18,11 @@ struct evd_discontinuities evd_discontinuities_read(struct evd_call *call) {
                                                         .reopened_at = records[i]->reopened_at};
     return list;
 }
+
+int64_t evd_discontinuity_latest_ms(struct evd_call *call) {
+    const struct evd_scan scan = {.index = EVD_INDEX_discontinuities, .descending = true, .limit = 1};
+    const struct evd_discontinuity *const *records;
+    size_t count;
+    evd_reader_scan(call, &scan, &records, &count);
+    return count == 0 ? 0 : records[0]->restored_at;
+}

@@ -167,3 +167,8 @@ test('nginx forwards no bare line feed, extra space or cookie', { skip }, async 
   await sendRaw(`GET  /v1 HTTP/1.1\n${headers}Cookie: a=b\nX: a\n\n`);
   assert.equal(forwarded, 'GET /v1 HTTP/1.1\r\nHost: x\r\nX: a\r\n\r\n');
 });
+
+test('nginx forwards the cookie and the real address for built-in sign-in', { skip }, async () => {
+  await sendRaw(`GET /v1/sign-in/token HTTP/1.1\n${headers}Cookie: a=b\nX-Forwarded-For: 192.0.2.1\n\n`);
+  assert.equal(forwarded, 'GET /v1/sign-in/token HTTP/1.1\r\nHost: x\r\nCookie: a=b\r\nX-Forwarded-For: 127.0.0.1\r\n\r\n');
+});

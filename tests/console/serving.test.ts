@@ -61,8 +61,10 @@ test('the link of evidenced-local opens the sample project, which survives a res
   t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
   await withLocalInstance(directory, async link => {
     await page.goto(link);
+    await click(page, 'Sign in as Ada');
+    await click(page, 'Supported self-management for adults with asthma');
     await sees(page, '200 not started');
-    assert.doesNotMatch(page.url(), /token/);
+    assert.doesNotMatch(page.url(), /sign-in/);
     await click(page, 'Screen studies');
     const skipped = await page.locator('.abstract').innerText();
     await page.keyboard.press('s');
@@ -74,6 +76,8 @@ test('the link of evidenced-local opens the sample project, which survives a res
   });
   await withLocalInstance(directory, async link => {
     await page.goto(link);
+    await click(page, 'Sign in as Ada');
+    await click(page, 'Supported self-management for adults with asthma');
     await sees(page, '199 not started');
     await click(page, 'PRISMA');
     await sees(page, 'These numbers are not final');

@@ -239,7 +239,6 @@ async function correctErrors() {
 
 async function reconcile() {
   const pick = (label: string, name: string) => question(ada, label).locator('.candidates').getByRole('button', { name }).click();
-  // No reload yet: it could cut off the renewal of Ada's withdrawn token, and lose the single-use refresh token.
   await visit(ada, 'Inbox');
   await ada.getByRole('heading', { name: 'Inbox' }).waitFor();
   await ada.goBack();

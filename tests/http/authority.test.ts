@@ -15,7 +15,8 @@ before(async () => {
 });
 after(() => daemon.done());
 
-const commands = operations.filter(({ path }) => path.startsWith('/v1/'));
+// Those that take no token are in sign_in.test.ts.
+const commands = operations.filter(({ path, operation }) => path.startsWith('/v1/') && !('security' in operation));
 
 test('without a token every operation is Unauthenticated, and so is one with a token that is none', async () => {
   const nobody = new Caller(daemon);
@@ -73,6 +74,9 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler'], ['acquireLock', 'renewLock', 'releaseLock']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getLock']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getMe', 'setName', 'erasePerson', 'acceptInvitation', 'searchStudies']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // further limits: sign_in.test.ts
+    'getAccount', 'createDeviceLink', 'revokeSignInLinks', 'endBrowserSession', 'setSignInAddress', 'confirmSignInAddress', 'removeSignInAddress',
+  ]],
   [['admin'], ['createInvitation', 'listInvitations', 'revokeInvitation']],
   [['admin'], ['mergeStudy', 'splitStudy', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate']],
   [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],

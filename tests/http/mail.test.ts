@@ -1,4 +1,4 @@
-// Notices by mail, through a real SMTP server (aiosmtpd).
+// Notices and sign-in links by mail, through a real SMTP server (aiosmtpd).
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { createPrivateKey, sign } from 'node:crypto';
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, before, test, type TestContext } from 'node:test';
+import { Browser, operatorLink, ORIGIN } from './support/browser.js';
 import { Daemon } from './support/daemon.js';
 import { metric } from './support/locks.js';
 import { Review } from './support/review.js';
@@ -102,4 +103,40 @@ test('mail is off unless configured, and unusable options stop the daemon', asyn
   assert.match((await prefer({ email: 'ada@example.org' })).problem.detail, /not configured/);
   await assert.rejects(Daemon.start({ ...smtp, 'smtp-tls': 'none' }), /smtp-user needs TLS/);
   await assert.rejects(Daemon.start({ ...smtp, 'smtp-from': '' }), /smtp-from must be/);
+});
+
+test('sign-in links go only to a confirmed address, three at a time, and the response does not show who is known', async context => {
+  const daemon = await Daemon.start({ ...smtp, 'smtp-ca-file': cert, 'sign-in-url': ORIGIN });
+  context.after(() => daemon.done());
+  const ada = await Browser.signedIn(daemon, await operatorLink(daemon)), bob = await Browser.signedIn(daemon, await operatorLink(daemon, { newAccount: true }));
+  const request = async (address: string) => (await new Browser(daemon).ask('POST', '/v1/sign-in/mail', { address })).text;
+  const confirm = (who: Browser, secret: string) => who.ask('POST', '/v1/me/sign-in/address/confirm', { secret });
+  async function mailed(page: string, to = 'Ada@example.org'): Promise<string> {
+    const mail = await received();
+    assert.deepEqual(mail.to, [to]);
+    return new RegExp(`${ORIGIN}/app/#/${page}/(\\S+)`).exec(mail.text)![1]!;
+  }
+  const setAddress = (who: Browser, address: string) => body(who.ask('PUT', '/v1/me/sign-in/address', { address })).then(() => mailed('confirm-address', address));
+
+  const mistyped = await setAddress(ada, 'eve@example.org'), secret = await setAddress(ada, 'Ada@example.org');
+  assert.equal((await confirm(ada, mistyped)).status, 409);
+  assert.equal((await confirm(bob, secret)).status, 409);
+  assert.equal((await new Browser(daemon).useLink(secret)).status, 409);
+  const unknown = await request('ada@example.org'), bobs = await setAddress(bob, 'ada@example.org'); // the queue is in order
+  assert.equal((await body(confirm(ada, secret))).address, 'Ada@example.org');
+  assert.match((await confirm(bob, bobs)).problem.detail, /belongs to another account/);
+
+  for (let i = 0; i < 4; i++) assert.equal(await request('ADA@example.org'), unknown);
+  const links = [await mailed('sign-in'), await mailed('sign-in'), await mailed('sign-in')];
+  await setAddress(bob, 'bob@example.org'); // and no fourth link before it
+  const phone = await Browser.signedIn(daemon, links[0]!);
+  assert.equal(phone.id, ada.id);
+  assert.equal((await body(phone.ask('PUT', '/v1/me/mail', { enabled: true }))).address, 'Ada@example.org');
+  await body(ada.ask('DELETE', '/v1/me/sign-in/address'));
+  assert.equal((await new Browser(daemon).useLink(links[1]!)).status, 409);
+  assert.equal((await body(ada.ask('GET', '/v1/me/mail'))).address, null);
+
+  await body(confirm(bob, await setAddress(bob, 'ada@example.org')));
+  await body(bob.ask('DELETE', `/v1/people/${bob.id}`));
+  await body(confirm(ada, await setAddress(ada, 'ada@example.org')));
 });

@@ -1,9 +1,12 @@
-import type { AnswerOf, Client, OperationOf } from '@evidenced/client';
-import { bodyOf, Failure, ok } from './api';
-import { hasProvider, providerName, signIn, signInWithToken, signOut } from './auth';
+import type { AnswerOf, Client, OperationOf, Schemas } from '@evidenced/client';
+import { bodyOf, ok } from './api';
+import { hasLinks, hasMail, isSignedInByLink, providerName, signOut } from './auth';
+import { AddressCard } from './sign-in/address-card';
+import { SessionsCard } from './sign-in/sessions-card';
 import { Button, Field, Form, textOf } from './ui/controls';
 import { useLoad, useNavigate } from './ui/hooks';
-import { Card, ErrorNote, Loaded, Page } from './ui/layout';
+import { Card, Loaded, Page } from './ui/layout';
+import { useRead } from './ui/query';
 
 type Me = AnswerOf<OperationOf<'/v1/me', 'get'>>;
 export type User = { client: Client; me: Me };
@@ -29,41 +32,16 @@ export async function saveName({ client, me }: User, data: FormData): Promise<vo
   if (data.has('person')) me.name = bodyOf<Me>(await client.people.setName(textOf(data, 'person'))).name;
 }
 
-export function SignInPage({ error }: { error: unknown }) {
-  const invited = location.hash.startsWith('#/join/');
-  return (
-    <main class="welcome">
-      <img src="icon.svg" alt="" width={52} height={52} />
-      <Page
-        title="Welcome to evidenced"
-        lead={
-          invited ? 'Sign in to accept your invitation.' : 'Screen, extract and reconcile a systematic review together.'
-        }
-      >
-        <Card>
-          <ErrorNote error={error instanceof Failure ? error.message : error} />
-          {hasProvider() ? (
-            <Button kind="primary" onClick={signIn}>
-              Sign in
-            </Button>
-          ) : (
-            <Form submit="Sign in" onSubmit={(data) => signInWithToken(textOf(data, 'token'))}>
-              <Field
-                label="Access token"
-                hint="This server has no sign-in provider. Its operator can give you a token."
-              >
-                <input name="token" type="password" required autocomplete="off" />
-              </Field>
-            </Form>
-          )}
-        </Card>
-      </Page>
-    </main>
-  );
-}
+const LOCK_OUT = 'To get back in, you will need a new link from the person who runs this server.';
+
+const loadAccount = async (client: Client): Promise<Schemas['AccountView'] | null> =>
+  hasLinks() ? ok(await client.reads.get('/v1/me/sign-in', {})).value : null;
 
 export function AccountPage(user: User) {
-  const navigate = useNavigate();
+  const navigate = useNavigate(),
+    account = useRead(['account'], () => loadAccount(user.client));
+  const isLastWayIn =
+    isSignedInByLink() && account.value?.sessions.length === 1 && !(hasMail() && account.value.address);
   const erase = () =>
     user.client.people
       .erase(user.me.id)
@@ -77,17 +55,41 @@ export function AccountPage(user: User) {
           Your id is <code>{user.me.id}</code>
         </>
       }
-      actions={<Button onClick={signOut}>Sign out</Button>}
+      actions={
+        <Button
+          confirm={isLastWayIn ? `This is your only signed-in browser. ${LOCK_OUT} Sign out?` : undefined}
+          onClick={signOut}
+        >
+          Sign out
+        </Button>
+      }
     >
       <Card>
         <Form inline submit="Save" onSubmit={(data) => saveName(user, data).then(() => navigate('#/'))}>
           <NameField me={user.me} />
         </Form>
       </Card>
+      <Loaded from={account}>
+        {(value) =>
+          value && (
+            <>
+              {value.sessions.length > 0 && (
+                <SessionsCard client={user.client} account={value} reload={account.reload} />
+              )}
+              {isSignedInByLink() && hasMail() && (
+                <AddressCard client={user.client} account={value} reload={account.reload} />
+              )}
+            </>
+          )
+        }
+      </Loaded>
       <Card title="Personal data">
         <p>Erasing removes your name and email address. Your votes and answers stay, under your id.</p>
         <div class="row">
-          <Button confirm="Erase your name and email address?" onClick={erase}>
+          <Button
+            confirm={`Erase your name and email address?${isSignedInByLink() ? ` This signs you out everywhere. ${LOCK_OUT}` : ''}`}
+            onClick={erase}
+          >
             Erase my name and address
           </Button>
         </div>

@@ -3,11 +3,14 @@ import { Client } from '@evidenced/client';
 import { QueryClientProvider } from '@tanstack/preact-query';
 import { render } from 'preact';
 import { useErrorBoundary } from 'preact/hooks';
-import { Route, Router, Switch, useLocation } from 'wouter-preact';
-import { AccountPage, loadMe, SignInPage } from './account';
-import { accessToken, consoleUrl, resumeSession } from './auth';
+import { Route, Router, Switch, useLocation, useRoute } from 'wouter-preact';
+import { AccountPage, loadMe } from './account';
+import { accessToken, baseUrl, plainClient, resumeSession } from './auth';
 import { ProjectShell } from './project';
 import { JoinPage, NewProjectPage, ProjectsPage } from './projects';
+import { ConfirmAddressPage } from './sign-in/confirm-address-page';
+import { LinkPage } from './sign-in/link-page';
+import { SignInPage } from './sign-in/sign-in-page';
 import { useLoad, useWindowEvent } from './ui/hooks';
 import { ErrorNote, Loaded } from './ui/layout';
 import { useFragmentPath, useFragmentSearch } from './ui/location';
@@ -15,17 +18,19 @@ import { queryClient } from './ui/query';
 
 async function connect() {
   if (!(await resumeSession())) return null;
-  const options = { baseUrl: new URL('..', consoleUrl).href, token: accessToken };
   // The client's storage is keyed by person, and only the server knows the id.
-  const me = await loadMe(new Client({ ...options, person: '', channel: null }));
-  return { me, client: new Client({ ...options, person: me.id }) };
+  const me = await loadMe(plainClient());
+  return { me, client: new Client({ baseUrl, token: accessToken, person: me.id }) };
 }
 
 function App() {
   const session = useLoad(connect),
     [path] = useLocation(),
+    [, signInLink] = useRoute('/sign-in/:secret'),
     [crash] = useErrorBoundary();
   useWindowEvent('hashchange', () => (crash || location.hash.includes('?token=')) && location.reload());
+  if (signInLink && (session.error || session.value !== undefined))
+    return <LinkPage secret={signInLink.secret} signedInAs={session.value?.me} />;
   if (session.error || session.value === null) return <SignInPage error={session.error} />;
 
   return (
@@ -56,6 +61,9 @@ function App() {
                     <Switch>
                       <Route path="/account">
                         <AccountPage {...user} />
+                      </Route>
+                      <Route path="/confirm-address/:secret">
+                        {({ secret }) => <ConfirmAddressPage client={user.client} secret={secret} />}
                       </Route>
                       <Route path="/new">
                         <NewProjectPage {...user} />

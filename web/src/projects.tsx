@@ -106,6 +106,12 @@ export function JoinPage({ project, secret, ...user }: User & { project: string;
     <Page title="You are invited" lead="A colleague has asked you to join their review.">
       <Card>
         <Form submit="Join the project" onSubmit={join}>
+          {user.me.name && (
+            <p>
+              You are signed in as {user.me.name}. If the invitation is for somebody else, they must open it in their
+              own browser.
+            </p>
+          )}
           <NameField me={user.me} />
         </Form>
       </Card>

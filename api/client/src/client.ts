@@ -1,4 +1,5 @@
 // One person's client: how it reaches the service, and what it shares between its parts.
+import { Account } from './account.js';
 import type { Patience } from './attempts.js';
 import { Claims } from './claims.js';
 import { Commands } from './commands.js';
@@ -34,6 +35,7 @@ export class Client {
   readonly events: Events;
   readonly notices: Notices;
   readonly people: People;
+  readonly account: Account;
   readonly claims: Claims;
   readonly reads: Reads;
   readonly studyLocks: StudyLocks;
@@ -55,6 +57,7 @@ export class Client {
     this.events = new Events(this.wire);
     this.notices = new Notices(this.wire);
     this.people = new People(this.wire, this.commands);
+    this.account = new Account(this.wire);
     this.claims = new Claims({ wire: this.wire, commands: this.commands, pageId: async () => (await this.tab).id });
     this.reads = new Reads(this.wire);
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);

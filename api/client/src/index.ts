@@ -19,6 +19,8 @@ export { memoryStore, systemTimers, useUuid, webStore, type TextStore, type Time
 export { Events, type Hint, type WatchOptions } from './events.js';
 export { Notices } from './notices.js';
 export { People } from './people.js';
+export { Account } from './account.js';
+export { SignIn, SignInRefused } from './sign-in.js';
 export { Exports, type Exported, type ExportResult } from './exports.js';
 export { Operations, type ImportOptions, type LoadOptions, type OperationResult, type OperationView } from './operations.js';
 export { StudyLocks, type LockResult, type StudyPath } from './locks.js';

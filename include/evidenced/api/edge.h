@@ -18,6 +18,7 @@
 #include "evidenced/api/limiter.h"
 #include "evidenced/auth/provider.h"
 #include "evidenced/domain/outcome.h"
+#include "evidenced/effects/sign_in.h"
 #include "evidenced/metrics/figures.h"
 
 #include <stddef.h>
@@ -29,6 +30,7 @@ struct evd_console;
 struct evd_edge;
 struct evd_http_application;
 struct evd_log;
+struct evd_mint_key;
 struct evd_operations;
 struct evd_runtime;
 struct evd_store;
@@ -82,6 +84,16 @@ void evd_edge_start(struct evd_edge *edge, struct evd_runtime *runtime);
 /** From now on the operator can have backups made of this store. Borrowed as the runtime is. Before the start, or they
  * are refused for good: the store has tools of its own. */
 void evd_edge_offer_backups(struct evd_edge *edge, struct evd_store *store);
+
+/* Built-in sign-in. */
+struct evd_edge_sign_in {
+    struct evd_sign_in_service service;
+    struct evd_mint_key *key;
+    struct evd_keyring *keyring; /* verifies the tokens of `key` */
+};
+
+/** Turns built-in sign-in on. Before the start. Borrowed as the runtime is. */
+void evd_edge_offer_sign_in(struct evd_edge *edge, const struct evd_edge_sign_in *sign_in);
 
 /** What readyz says: EVD_OK, or why this instance should get no calls. Calls are taken all the same. */
 void evd_edge_set_ready(struct evd_edge *edge, enum evd_outcome_code code);

@@ -33,6 +33,7 @@ struct evd_token_rules {
     int64_t leeway_ms;                  /* for `exp`, `nbf` and `iat`; 0 to 600,000 */
     struct evd_text creator_claim; /* a claim name or dotted path that also grants project creation; may be empty */
     struct evd_text creator_value; /* what that claim must be or contain */
+    bool is_own_issuer;            /* the subject is an investigator's id, which may be of version 8 */
 };
 
 struct evd_identity {

@@ -1,8 +1,8 @@
 /*
- * Minting tokens of one's own: for trying the daemon out and for tests, where there is no identity provider.
+ * Minting tokens without an identity provider: for built-in sign-in, scripts and tests.
  *
- * The daemon itself never mints. A key is an Ed25519 pair; its private half is a JWK in a file only its owner can
- * read, its public half a JWKS the daemon is given. `kid` is the key's thumbprint (RFC 7638).
+ * A key is an Ed25519 pair. evidencectl keeps the private half as a JWK in a file only its owner can read, and the
+ * public half as a JWKS the daemon is given. `kid` is the key's thumbprint (RFC 7638).
  */
 #ifndef EVIDENCED_AUTH_TOKEN_MINT_H
 #define EVIDENCED_AUTH_TOKEN_MINT_H
@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct evd_jwks;
 struct evd_mint_key;
 
 enum { EVD_MINT_TEXT_BYTES = 1000, EVD_MINT_LIFE_SECONDS = 366 * 86400 };
@@ -21,6 +22,7 @@ struct evd_mint_claims {
     struct evd_text issuer, audience; /* 1 to EVD_MINT_TEXT_BYTES bytes, as all texts here */
     struct evd_text subject;          /* 1 to 255 bytes */
     struct evd_text scope;            /* space separated; empty: no `scope` */
+    struct evd_text email, session;   /* empty: no `email`, no `sid` */
     int64_t issued_ms;                /* wall clock; `iat`, in whole seconds, rounded down */
     int64_t life_seconds;             /* 1 to EVD_MINT_LIFE_SECONDS; `exp` = `iat` + this */
 };
@@ -40,6 +42,15 @@ bool evd_mint_key_create(const char *path_private, const char *path_jwks, char r
  */
 struct evd_mint_key *evd_mint_key_open(const char *path_private, char ret_error[256]);
 void evd_mint_key_close(struct evd_mint_key *key); /* NULL is fine */
+
+/** The key with this private half, of 32 bytes. NULL for another size or without memory. */
+struct evd_mint_key *evd_mint_key_from_seed(struct evd_text seed);
+
+/** A new key set with the public half. NULL without memory. */
+struct evd_jwks *evd_mint_key_jwks(const struct evd_mint_key *key);
+
+/** Does the token have the header that this key writes? Verifies nothing. */
+bool evd_mint_key_is_named_by(const struct evd_mint_key *key, struct evd_text token);
 
 /** The key's `kid`, NUL-terminated. Lives as long as the key. */
 const char *evd_mint_key_id(const struct evd_mint_key *key);

@@ -1,17 +1,24 @@
-/* The rules of invitations. `inviter` is the creator's membership and `invitee` the caller's; either may be NULL. */
+/*
+ * The rules of invitations. `inviter` is the creator's membership and `invitee` the caller's; either may be NULL.
+ * `restored_ms` is the time of the project's latest restore, or 0.
+ */
 #ifndef EVIDENCED_DOMAIN_INVITATION_H
 #define EVIDENCED_DOMAIN_INVITATION_H
 
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
 
-/** An unused invitation counts as revoked while its creator is neither an administrator nor the operator. */
+/**
+ * An unused invitation counts as revoked while its creator is neither an administrator nor the operator, and after a
+ * restore, which may have lost its use or revocation.
+ */
 enum evd_invitation_state evd_invitation_state_of(const struct evd_invitation *invitation,
-                                                  const struct evd_membership *inviter, int64_t now_ms);
+                                                  const struct evd_membership *inviter, int64_t restored_ms,
+                                                  int64_t now_ms);
 
 /** OK for a pending invitation, unless the invitee was removed after its creation, and for the member who used it. */
 struct evd_outcome evd_invitation_admit(const struct evd_invitation *invitation, const struct evd_membership *inviter,
-                                        const struct evd_membership *invitee, int64_t now_ms);
+                                        const struct evd_membership *invitee, int64_t restored_ms, int64_t now_ms);
 
 /** The invitee's roles after accepting, in the arena. True if any is new; a used invitation adds none. */
 bool evd_invitation_grant(const struct evd_invitation *invitation, const struct evd_membership *invitee,

@@ -2,10 +2,18 @@
 #ifndef EVIDENCED_EFFECTS_MAILER_H
 #define EVIDENCED_EFFECTS_MAILER_H
 
+#include "evidenced/domain/notice.h"
 #include "evidenced/effects/dispatch.h"
 
 struct evd_clock;
 struct evd_mailer;
+
+/* Plain text for one recipient. */
+struct evd_message {
+    char address[EVD_MAIL_ADDRESS_BYTES + 1];
+    const char *subject; /* static, ASCII */
+    char body[EVD_LIMIT_NAME_BYTES + 1024];
+};
 
 /* `from` is borrowed until the mailer is closed; the other strings are copied. An unused string is empty. */
 struct evd_mailer_options {
@@ -15,6 +23,9 @@ struct evd_mailer_options {
     bool requires_tls;
     /* After each attempt. `error` is static and holds no address; `status` is the last SMTP status, or 0. */
     void (*attempted)(void *self, const struct evd_mail *mail, const char *error, long status);
+    /* Messages that are not stored, sent before notices and tried once. Both may be NULL. `error` NULL: sent. */
+    bool (*next_message)(void *self, struct evd_message *ret_message);
+    void (*message_attempted)(void *self, const char *error, long status);
     void *self;
 };
 

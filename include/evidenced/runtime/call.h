@@ -13,6 +13,8 @@
 #include "evidenced/runtime/command.h"
 #include "evidenced/runtime/task.h"
 
+struct evd_link_mail;
+struct evd_sign_in_service;
 struct evd_runtime;
 struct evd_reads;
 struct evd_writes;
@@ -97,6 +99,15 @@ struct evd_call_effects {
     void (*flush)(struct evd_call *call); /* called after derive; may be NULL */
 };
 
+/* Built-in sign-in, for a command that `uses_sign_in`. */
+struct evd_call_sign_in {
+    const struct evd_sign_in_service *service;
+    struct evd_text cookie;     /* of an anonymous command; empty: none */
+    evd_uuid session;           /* the one that the token was issued to; nil: none */
+    struct evd_text new_cookie; /* set by derive; sent if the call succeeds */
+    struct evd_link_mail *mail; /* likewise */
+};
+
 struct evd_call {
     /* What is asked: set before it is submitted. */
     const struct evd_command *command;
@@ -119,6 +130,7 @@ struct evd_call {
     const struct evd_argument *arguments; /* one per entry of command->query; NULL: none given */
     struct evd_conditions conditions;
     struct evd_call_locking locking;
+    struct evd_call_sign_in sign_in;
     struct evd_temporary_space temporary;
     int64_t deadline_ms; /* monotonic */
     void (*done)(struct evd_call *call);

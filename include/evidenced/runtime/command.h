@@ -70,6 +70,8 @@ struct evd_command {
     bool streamed;                            /* a view answered in pieces: see struct evd_stream */
     bool endless;                             /* a streamed view that runs at an interval until the client leaves */
     bool uses_profile;                        /* needs call->name, call->email and call->sends_mail */
+    bool uses_sign_in;                        /* needs call->sign_in; NotFound while built-in sign-in is off */
+    bool anonymous;                           /* takes no token, and only requests from the console's own origin */
     const char *content_type;                 /* of the answer; NULL: application/json */
     const char *consistency;                  /* of a view that shows derived data: "projection" or "hint" */
     bool immutable;                           /* a view whose answer never changes */

@@ -13,4 +13,7 @@ struct evd_discontinuities {
 /** For a command's read: the latest EVD_LIMIT_PAGE restores, newest first, in the attempt's arena. */
 struct evd_discontinuities evd_discontinuities_read(struct evd_call *call);
 
+/** For a command's read: when the project was last restored; 0: never. */
+int64_t evd_discontinuity_latest_ms(struct evd_call *call);
+
 #endif

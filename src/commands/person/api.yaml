@@ -1,5 +1,8 @@
 tags:
   People: The caller's identity, erasure and invitations.
+  Sign-in: |
+    Built-in sign-in by links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
+    `Origin` header equal to it.
 
 parameters:
   invitation: The invitation's id.
@@ -19,7 +22,7 @@ operations:
   ErasePerson:
     tag: People
     summary: Erase a name and address
-    description: Users can erase their own, and the operator anyone's. Work and memberships remain under the id.
+    description: Users can erase their own, and the operator anyone's. It ends the person's browser sessions. Work and memberships remain under the id.
     response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, erasedAt: "2026-03-01T09:31:00.000Z"}
   CreateInvitation:
     tag: People
@@ -45,9 +48,81 @@ operations:
       `NotFound`; an invitation that is revoked, expired or used by another person is `Refused`.
     request: {secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6}
     response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, name: Aspirin after stroke, roles: [reviewer]}
+  SignUp:
+    tag: Sign-in
+    summary: Accept an invitation with a new account
+    description: Creates an account with the invitation's roles and sets the session cookie. It never signs in to an existing account.
+    request: {secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6, device: Firefox on Linux}
+    response: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b}
+  PreviewSignInLink:
+    tag: Sign-in
+    summary: Show whose account a link opens
+    description: Leaves the link unused. A link that is not valid is `Refused`.
+    request: {secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6}
+    response: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace}
+  SignIn:
+    tag: Sign-in
+    summary: Use a sign-in link
+    description: Uses the link up and sets the session cookie. A link that is unknown, used, expired or revoked is `Refused`.
+    request: {secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6, device: Firefox on Linux}
+    response: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b}
+  CreateToken:
+    tag: Sign-in
+    summary: Exchange the session cookie for a token
+    description: The only operation that reads the cookie. `Unauthenticated` without a live session.
+    response: {token: eyJhbGciOiJFZERTQSJ9.e30.c2lnbmF0dXJl, expiresInSeconds: 300, investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, sessionId: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b}
+  RequestMailLink:
+    tag: Sign-in
+    summary: Request a sign-in link by mail
+    description: The response is the same whether or not anybody has confirmed the address. An address gets at most three links in 30 minutes.
+    request: {address: ada@example.org}
+    response: {expiresInMinutes: 30}
+  CreateOperatorLink:
+    tag: Sign-in
+    summary: Create a sign-in link for anybody
+    description: For the operator at the control socket; `NotFound` for everybody else. Without `investigatorId` and `newAccount` the link is for the owner, the first account. It revokes the operator's previous link for that person.
+    request: {expiresInHours: 1}
+    response: {url: "https://reviews.example.org/app/#/sign-in/9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6", expiresAt: "2026-03-01T09:46:00.000Z", investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace}
+  GetAccount:
+    tag: Sign-in
+    summary: List your sessions
+    description: Also returns the address that your sign-in links go to.
+    response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
+  CreateDeviceLink:
+    tag: Sign-in
+    summary: Create a link for another device of your own
+    description: It lasts 15 minutes and revokes the previous one. Needs a token of a live session.
+    response: {url: "https://reviews.example.org/app/#/sign-in/9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6", expiresAt: "2026-03-01T09:46:00.000Z", investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace}
+  RevokeSignInLinks:
+    tag: Sign-in
+    summary: Revoke your unused links
+    description: Needs a token of a live session.
+    response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
+  EndBrowserSession:
+    tag: Sign-in
+    summary: End one of your sessions
+    description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token works until it expires, within about five minutes.
+    response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
+  SetSignInAddress:
+    tag: Sign-in
+    summary: Set the address for sign-in links
+    description: Mails a confirmation link, at most three times in 30 minutes. Needs a token of a live session.
+    request: {address: ada@example.org}
+    response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
+  ConfirmSignInAddress:
+    tag: Sign-in
+    summary: Confirm your address
+    description: Needs the secret of the mailed link, and a token of a live session of the same account. Revokes your unused links.
+    request: {secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6}
+    response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
+  RemoveSignInAddress:
+    tag: Sign-in
+    summary: Remove your address
+    description: Also stops notices to it, and revokes your unused links. Needs a token of a live session.
+    response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
 
 enums:
-  invitation_state: An unused invitation also counts as `revoked` while its creator is not an administrator.
+  invitation_state: An unused invitation also counts as `revoked` while its creator is not an administrator, and after a restore.
 
 types:
   set_name_request:
@@ -81,3 +156,49 @@ types:
     description: The project that the caller joined.
     members: {projectId: The project's id., roles: All the caller's roles.}
     names: {roles: role}
+  sign_in_request:
+    description: A link to use.
+    members: {secret: The last part of the link., device: A label for the list of sessions.}
+  sign_up_request:
+    description: The invitation to accept.
+    members: {secret: The secret from the invitation link., device: A label for the list of sessions.}
+  sign_in_receipt:
+    description: A new session. Its secret is in the cookie.
+    members: {investigatorId: Who is signed in.}
+  link_request:
+    description: A link.
+    members: {secret: The last part of the link.}
+  link_preview:
+    description: The account that a link opens.
+    members: {investigatorId: Its id., name: Its owner's name.}
+  token_receipt:
+    description: A bearer token.
+    members: {token: The token., expiresInSeconds: Its lifetime., investigatorId: Who is signed in., sessionId: The cookie's session.}
+  operator_link_request:
+    description: Whom the link is for.
+    members:
+      investigatorId: A person whom the service knows.
+      newAccount: Create an account, which may create projects.
+      canCreateProjects: Let the person create projects from now on. False changes nothing.
+      expiresInHours: The default is 1.
+  link_receipt:
+    description: A single-use sign-in link, which cannot be shown again.
+    members: {url: The link., expiresAt: When it expires., investigatorId: Whose account it opens., name: That person's name.}
+  address_request:
+    description: A mail address.
+    members: {address: One plain ASCII address.}
+  mail_link_receipt:
+    description: The request was accepted.
+    members: {expiresInMinutes: How long a mailed link lasts.}
+  browser_session_view:
+    description: A signed-in browser.
+    members:
+      id: The session's id.
+      device: The label that the browser gave.
+      current: Whether the caller's token is from this session.
+      createdAt: When it signed in.
+      usedAt: "When it was last used, to within a day."
+      expiresAt: When it ends, unless it is used again.
+  account_view:
+    description: The caller's sessions and sign-in address.
+    members: {sessions: The live sessions., address: The confirmed address., pendingAddress: An address that awaits confirmation.}

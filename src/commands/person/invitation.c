@@ -1,8 +1,11 @@
 /* Invitations. The client generates the secret, so a retry is safe and no stored receipt contains it. */
 #include "evidenced/domain/invitation.h"
+#include "commands/person/account.h"
 #include "commands/person/views.h"
 #include "commands/project/members.h"
+#include "evidenced/base/random.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/discontinuity.h"
 
 enum { DEFAULT_HOURS = 168, HOUR_MS = 3600000, RANDOM_UUID_VERSION = 4, BODY_BYTES = 64 * 1024 };
 
@@ -14,7 +17,8 @@ static evd_uuid id_of(const struct evd_call *call, evd_uuid secret) {
 }
 
 static void respond(struct evd_call *call, const struct evd_invitation *invitation) {
-    struct evd_invitation_view view = evd_invitation_view_of(invitation, call->membership, call->now_ms);
+    struct evd_invitation_view view =
+        evd_invitation_view_of(invitation, call->membership, 0, call->now_ms); /* new or revoked */
     evd_call_receipt(call, &evd_type_invitation_view, &view);
 }
 
@@ -96,35 +100,47 @@ struct acceptance {
     const struct evd_invitation *invitation;
     const struct evd_membership *inviter;
     struct evd_member_change member;
+    int64_t restored_ms;
+    struct evd_account_state newcomer; /* of SignUp */
 };
+
+static void acceptance_read(struct acceptance *state, struct evd_call *call, evd_uuid secret) {
+    EVD_WANT(call, INVITATION, id_of(call, secret), &state->invitation);
+    evd_reader_fetch(call);
+    if (state->invitation == NULL) return;
+    state->restored_ms = evd_discontinuity_latest_ms(call);
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->invitation->created_by), &state->inviter);
+    evd_member_change_read(&state->member, call, call->caller);
+}
 
 static void accept_read(struct evd_call *call) {
     const struct evd_join_request *request = call->request;
-    struct acceptance *state = EVD_CALL_STATE(call, acceptance);
-    EVD_WANT(call, INVITATION, id_of(call, request->secret), &state->invitation);
-    evd_reader_fetch(call);
-    if (state->invitation == NULL) return;
-    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->invitation->created_by), &state->inviter);
-    evd_member_change_read(&state->member, call, call->caller);
+    acceptance_read(EVD_CALL_STATE(call, acceptance), call, request->secret);
 }
 
 static struct evd_outcome accept_refuse(struct evd_call *call) {
     const struct acceptance *state = call->state;
     if (state->invitation == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome =
-        evd_invitation_admit(state->invitation, state->inviter, state->member.before, call->now_ms);
+        evd_invitation_admit(state->invitation, state->inviter, state->member.before, state->restored_ms, call->now_ms);
     return outcome.code != EVD_OK ? outcome : evd_member_change_refuse(&state->member, call);
+}
+
+/* Returns the caller's roles. */
+static struct evd_texts grant(struct evd_call *call, const struct acceptance *state) {
+    struct evd_texts roles;
+    if (!evd_invitation_grant(state->invitation, state->member.before, evd_call_arena(call), &roles)) return roles;
+    struct evd_invitation *invitation = EVD_CHANGE(call, invitation, state->invitation);
+    invitation->accepted_by = call->caller;
+    EVD_REPLACE_RECORD(call, invitation, invitation);
+    (void)evd_member_change_write(&state->member, call, roles);
+    return roles;
 }
 
 static void accept_derive(struct evd_call *call) {
     const struct acceptance *state = call->state;
-    struct evd_join_receipt receipt = {.project = call->ids.project, .name = state->member.project->name};
-    if (evd_invitation_grant(state->invitation, state->member.before, evd_call_arena(call), &receipt.roles)) {
-        struct evd_invitation *invitation = EVD_CHANGE(call, invitation, state->invitation);
-        invitation->accepted_by = call->caller;
-        EVD_REPLACE_RECORD(call, invitation, invitation);
-        (void)evd_member_change_write(&state->member, call, receipt.roles);
-    }
+    const struct evd_join_receipt receipt = {
+        .project = call->ids.project, .name = state->member.project->name, .roles = grant(call, state)};
     evd_call_receipt(call, &evd_type_join_receipt, &receipt);
 }
 
@@ -140,4 +156,35 @@ const struct evd_command evd_command_accept_invitation = {
     .read = accept_read,
     .refuse = accept_refuse,
     .derive = accept_derive,
+};
+
+/* The caller is always a new person. An administrator knows the secret, so it must never open an existing account. */
+static struct evd_outcome sign_up_parse(struct evd_call *call) {
+    call->caller = evd_uuid_random(evd_random_system());
+    return evd_ok();
+}
+
+static void sign_up_read(struct evd_call *call) {
+    const struct evd_sign_up_request *request = call->request;
+    struct acceptance *state = EVD_CALL_STATE(call, acceptance);
+    acceptance_read(state, call, request->secret);
+    evd_account_read(&state->newcomer, call, call->caller);
+}
+
+static void sign_up_derive(struct evd_call *call) {
+    const struct evd_sign_up_request *request = call->request;
+    struct acceptance *state = call->state;
+    (void)grant(call, state);
+    evd_account_start_session(&state->newcomer.account, call, request->device);
+}
+
+const struct evd_command evd_command_sign_up = {
+    EVD_ACCOUNT_COMMAND("SignUp", POST, "/v1/projects/{project}/sign-up"),
+    EVD_ACCOUNT_BODY(sign_up_request),
+    .anonymous = true,
+    .answer = &evd_type_sign_in_receipt,
+    .parse = sign_up_parse,
+    .read = sign_up_read,
+    .refuse = accept_refuse,
+    .derive = sign_up_derive,
 };

@@ -1,5 +1,5 @@
 /* A person's name, mail preference and erasure. None uses the ledger, whose receipts could not be erased. */
-#include "commands/support.h"
+#include "commands/person/account.h"
 #include "evidenced/domain/notice.h"
 
 #define OF_CALLER .outside = true, .uses_profile = true, .read = caller_read
@@ -7,17 +7,13 @@
     .method = EVD_COMMAND_PUT, .commit = EVD_COMMIT_SWAP, .scope = EVD_WRITES_DEFINITIONS, .body_limit_bytes = 64 * 1024
 
 /* The state is a copy of the record, or a new one. */
-static void person_read(struct evd_call *call, evd_uuid id) {
+static void caller_read(struct evd_call *call) {
     const struct evd_person *stored;
     struct evd_person *person = EVD_CALL_STATE(call, evd_person);
-    EVD_WANT(call, PERSON, id, &stored);
+    EVD_WANT(call, PERSON, call->caller, &stored);
     evd_reader_fetch(call);
     if (stored != NULL) *person = *stored;
-    person->base.id = id;
-}
-
-static void caller_read(struct evd_call *call) {
-    person_read(call, call->caller);
+    person->base.id = call->caller;
 }
 
 static void me_derive(struct evd_call *call) {
@@ -111,26 +107,43 @@ const struct evd_command evd_command_set_mail_preference = {
     .derive = mail_derive,
 };
 
+struct erasure {
+    struct evd_account_state holder;
+    const struct evd_address_owner *address_owner;
+};
+
 static void erase_read(struct evd_call *call) {
-    person_read(call, call->ids.investigator);
+    struct erasure *state = EVD_CALL_STATE(call, erasure);
+    evd_account_read(&state->holder, call, call->ids.investigator);
+    EVD_WANT(call, ADDRESS_OWNER, evd_address_owner_id(state->holder.person.sign_in_address), &state->address_owner);
 }
 
 /* The operator gets NotFound for an unknown id, so that a typing error does not pass for an erasure. */
 static struct evd_outcome erase_refuse(struct evd_call *call) {
-    const struct evd_person *person = call->state;
-    if (evd_uuid_equal(person->base.id, call->caller)) return evd_ok();
+    const struct evd_account_state *holder = &((const struct erasure *)call->state)->holder;
+    if (evd_uuid_equal(holder->person.base.id, call->caller)) return evd_ok();
     if (!call->is_operator) return evd_outcome_of(EVD_NOT_FOUND);
-    if (person->base.version > 0) return evd_ok();
+    if (holder->person.base.version > 0 || holder->account.base.version > 0) return evd_ok();
     return (struct evd_outcome){.code = EVD_NOT_FOUND,
                                 .detail = EVD_TEXT("No name or address was ever stored for this id.")};
 }
 
+static bool has_personal_data(const struct evd_person *person) {
+    return person->name.size_bytes > 0 || person->address.size_bytes > 0 || person->sign_in_address.size_bytes > 0 ||
+           person->pending_address.size_bytes > 0;
+}
+
 static void erase_derive(struct evd_call *call) {
-    struct evd_person *person = call->state;
-    if (person->erased_at == 0 || person->name.size_bytes > 0 || person->address.size_bytes > 0) {
+    struct erasure *state = call->state;
+    struct evd_person *person = &state->holder.person;
+    struct evd_account *account = &state->holder.account;
+    if (person->erased_at == 0 || has_personal_data(person)) {
         *person = (struct evd_person){.base = person->base, .erased_at = call->now_ms}; /* drops unknown fields too */
         EVD_PUT_RECORD(call, person, person);
     }
+    account->credentials.count = 0;
+    if (account->base.version > 0) EVD_REPLACE_RECORD(call, account, account);
+    if (state->address_owner != NULL) EVD_DELETE_RECORD(call, address_owner, state->address_owner);
     struct evd_erasure_receipt receipt = {.id = person->base.id, .erased_at = person->erased_at};
     evd_call_receipt(call, &evd_type_erasure_receipt, &receipt);
 }

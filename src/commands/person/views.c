@@ -3,27 +3,31 @@
 #include "commands/support.h"
 #include "evidenced/domain/invitation.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/discontinuity.h"
 
 struct evd_invitation_view evd_invitation_view_of(const struct evd_invitation *invitation,
-                                                  const struct evd_membership *inviter, int64_t now_ms) {
-    return (struct evd_invitation_view){.id = invitation->base.id,
-                                        .roles = invitation->roles,
-                                        .state = evd_name_of(evd_invitation_state_of(invitation, inviter, now_ms)),
-                                        .created_by = invitation->created_by,
-                                        .created_at = invitation->created_at,
-                                        .expires_at = invitation->expires_at,
-                                        .accepted_by = invitation->accepted_by};
+                                                  const struct evd_membership *inviter, int64_t restored_ms,
+                                                  int64_t now_ms) {
+    return (struct evd_invitation_view){
+        .id = invitation->base.id,
+        .roles = invitation->roles,
+        .state = evd_name_of(evd_invitation_state_of(invitation, inviter, restored_ms, now_ms)),
+        .created_by = invitation->created_by,
+        .created_at = invitation->created_at,
+        .expires_at = invitation->expires_at,
+        .accepted_by = invitation->accepted_by};
 }
 
 struct list_invitations {
     struct evd_page_scan page;
     const struct evd_membership *inviters[EVD_LIMIT_PAGE];
+    int64_t restored_ms;
 };
 
 static void show(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct list_invitations *state = call->state;
-    *(struct evd_invitation_view *)ret_item =
-        evd_invitation_view_of((const struct evd_invitation *)record, state->inviters[at], call->now_ms);
+    *(struct evd_invitation_view *)ret_item = evd_invitation_view_of(
+        (const struct evd_invitation *)record, state->inviters[at], state->restored_ms, call->now_ms);
 }
 
 static const struct evd_list_view invitations = {
@@ -36,6 +40,7 @@ static struct evd_outcome list_parse(struct evd_call *call) {
 static void list_read(struct evd_call *call) {
     struct list_invitations *state = EVD_CALL_STATE(call, list_invitations);
     evd_reader_fetch(call);
+    state->restored_ms = evd_discontinuity_latest_ms(call);
     evd_list_read(call, &invitations, NULL, 0, &state->page);
     for (size_t i = 0; i < state->page.count; i++) {
         const struct evd_invitation *invitation = (const struct evd_invitation *)state->page.records[i];

@@ -114,6 +114,10 @@ export class Daemon {
     this.admin = `http://127.0.0.1:${adminPort}`;
   }
 
+  get store(): string {
+    return this.#options['store']!;
+  }
+
   /** The socket the operator asks at. */
   get control(): string {
     return join(this.#options['data']!, 'control.sock');

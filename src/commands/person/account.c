@@ -1,0 +1,132 @@
+/* A person's own sessions and links. */
+#include "commands/person/account.h"
+
+#include "evidenced/base/random.h"
+
+#include <inttypes.h>
+
+void evd_account_read(struct evd_account_state *state, struct evd_call *call, evd_uuid investigator) {
+    const struct evd_sign_in_key *key;
+    const struct evd_account *account;
+    const struct evd_person *person;
+    EVD_WANT(call, SIGN_IN_KEY, evd_sign_in_key_id(), &key);
+    EVD_WANT(call, ACCOUNT, investigator, &account);
+    EVD_WANT(call, PERSON, investigator, &person);
+    evd_reader_fetch(call);
+    state->account = evd_account_current(account, investigator, key == NULL ? evd_uuid_nil() : key->generation,
+                                         call->now_ms, evd_call_arena(call));
+    state->person = person == NULL ? (struct evd_person){.base.id = investigator} : *person;
+}
+
+void evd_account_read_own(struct evd_call *call) {
+    evd_account_read(EVD_CALL_STATE(call, evd_account_state), call, call->caller);
+}
+
+struct evd_outcome evd_account_refuse_without_session(const struct evd_account_state *state,
+                                                      const struct evd_call *call) {
+    if (evd_account_find(&state->account, EVD_CREDENTIAL_SESSION, call->sign_in.session) != NULL) return evd_ok();
+    return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("This needs a browser that is signed in by a link."));
+}
+
+struct evd_outcome evd_account_refuse_own(struct evd_call *call) {
+    return evd_account_refuse_without_session(call->state, call);
+}
+
+struct evd_text evd_account_new_secret(const struct evd_account *account, struct evd_call *call) {
+    const struct evd_random *generator = evd_random_system();
+    char investigator[EVD_UUID_TEXT_BYTES + 1];
+    uint64_t bits[2] = {0};
+    generator->fill(generator->self, bits, sizeof bits);
+    evd_uuid_format(account->base.id, investigator);
+    return evd_text_print(evd_call_arena(call), "%s.%016" PRIx64 "%016" PRIx64, investigator, bits[0], bits[1]);
+}
+
+struct evd_text evd_account_link(struct evd_call *call, const char *page, struct evd_text secret) {
+    return evd_text_print(evd_call_arena(call), EVD_TEXT_FMT "/app/#/%s/" EVD_TEXT_FMT,
+                          EVD_TEXT_ARG(call->sign_in.service->origin), page, EVD_TEXT_ARG(secret));
+}
+
+void evd_account_start_session(struct evd_account *account, struct evd_call *call, struct evd_text device) {
+    call->sign_in.new_cookie = evd_account_new_secret(account, call);
+    evd_uuid digest = evd_secret_digest(call->sign_in.new_cookie, EVD_TEXT(""));
+    evd_account_add(account, EVD_CREDENTIAL_SESSION, digest, call->now_ms)->device = device;
+    EVD_PUT_RECORD(call, account, account);
+    evd_call_receipt(call, &evd_type_sign_in_receipt, &(struct evd_sign_in_receipt){.investigator = account->base.id});
+}
+
+void evd_account_respond(const struct evd_account_state *state, struct evd_call *call) {
+    const struct evd_account *account = &state->account;
+    struct evd_account_view view = {.address = state->person.sign_in_address,
+                                    .pending_address = state->person.pending_address};
+    view.sessions.items =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_browser_session_view, account->credentials.count);
+    for (size_t i = 0; i < account->credentials.count; i++) {
+        const struct evd_credential *session = &account->credentials.items[i];
+        if (session->kind.value != EVD_CREDENTIAL_SESSION) continue;
+        view.sessions.items[view.sessions.count++] =
+            (struct evd_browser_session_view){.id = session->digest,
+                                              .device = session->device,
+                                              .is_current = evd_uuid_equal(session->digest, call->sign_in.session),
+                                              .created_at = session->created_at,
+                                              .used_at = session->used_at,
+                                              .expires_at = session->expires_at};
+    }
+    evd_call_receipt(call, &evd_type_account_view, &view);
+}
+
+static void get_derive(struct evd_call *call) {
+    evd_account_respond(call->state, call);
+}
+
+const struct evd_command evd_command_get_account = {
+    .name = "GetAccount",
+    .method = EVD_COMMAND_GET,
+    .path = "/v1/me/sign-in",
+    .outside = true,
+    .uses_sign_in = true,
+    .commit = EVD_COMMIT_READ,
+    .answer = &evd_type_account_view,
+    .read = evd_account_read_own,
+    .derive = get_derive,
+};
+
+static void revoke_derive(struct evd_call *call) {
+    struct evd_account_state *state = call->state;
+    evd_account_revoke_links(&state->account);
+    EVD_PUT_RECORD(call, account, &state->account);
+    evd_account_respond(state, call);
+}
+
+const struct evd_command evd_command_revoke_sign_in_links = {
+    EVD_ACCOUNT_COMMAND("RevokeSignInLinks", DELETE, "/v1/me/sign-in/links"),
+    .answer = &evd_type_account_view,
+    .read = evd_account_read_own,
+    .refuse = evd_account_refuse_own,
+    .derive = revoke_derive,
+};
+
+static struct evd_credential *named_session(const struct evd_call *call) {
+    const struct evd_account_state *state = call->state;
+    return evd_account_find(&state->account, EVD_CREDENTIAL_SESSION, call->ids.session);
+}
+
+/* The token of an ended session must not end the session that ended it. A provider's token has no session here. */
+static struct evd_outcome end_refuse(struct evd_call *call) {
+    if (named_session(call) == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    return evd_uuid_is_nil(call->sign_in.session) ? evd_ok() : evd_account_refuse_own(call);
+}
+
+static void end_derive(struct evd_call *call) {
+    struct evd_account_state *state = call->state;
+    evd_account_end_session(&state->account, named_session(call));
+    EVD_PUT_RECORD(call, account, &state->account);
+    evd_account_respond(state, call);
+}
+
+const struct evd_command evd_command_end_browser_session = {
+    EVD_ACCOUNT_COMMAND("EndBrowserSession", DELETE, "/v1/me/sign-in/sessions/{session}"),
+    .answer = &evd_type_account_view,
+    .read = evd_account_read_own,
+    .refuse = end_refuse,
+    .derive = end_derive,
+};

@@ -1,0 +1,41 @@
+import { continueWithCookie, links } from '../auth';
+import { Button } from '../ui/controls';
+import { useLoad } from '../ui/hooks';
+import { Card, ErrorNote, Loaded, Note } from '../ui/layout';
+import { deviceLabel } from './device';
+import { Welcome } from './welcome';
+
+type Props = { secret: string; signedInAs: { id: string; name: string | null } | undefined };
+
+/** Only the button uses the link up, because mail scanners open links too. */
+export function LinkPage({ secret, signedInAs }: Props) {
+  const account = useLoad(() => links.preview(secret), [secret]);
+  const confirm = () => links.useLink(secret, deviceLabel()).then(() => continueWithCookie('#/'));
+  return (
+    <Welcome title="Sign in on this device" lead="Screen, extract and reconcile a systematic review together.">
+      <Card>
+        {account.error ? (
+          <ErrorNote error={account.error}>
+            <a href="#/">Continue</a>
+          </ErrorNote>
+        ) : (
+          <Loaded from={account}>
+            {({ investigatorId, name }) => (
+              <>
+                <p>Continue only if you asked for this link, or the person who runs this server sent it to you.</p>
+                {signedInAs && signedInAs.id !== investigatorId && (
+                  <Note>
+                    This browser is signed in as {signedInAs.name ?? 'somebody else'}. The link replaces that.
+                  </Note>
+                )}
+                <Button kind="primary" onClick={confirm}>
+                  {name ? `Sign in as ${name}` : 'Sign in'}
+                </Button>
+              </>
+            )}
+          </Loaded>
+        )}
+      </Card>
+    </Welcome>
+  );
+}
