@@ -14,6 +14,7 @@ RUN make -j"$(nproc)"
 COPY api/client api/client
 COPY web web
 RUN make console
+COPY bin/evidenced-backup bin/
 
 FROM debian:12-slim
 # The libraries the programs are linked with, whom TLS trusts, and curl for the health check.
@@ -23,10 +24,10 @@ RUN apt-get update -q \
         librocksdb7.8 libssl3 libuv1 libexpat1 libzip4 libarchive13 libutf8proc2 libxlsxwriter4 \
     && rm -rf /var/lib/apt/lists/* \
     && install -d -o 10001 -g 10001 -m 0700 /data
-COPY --from=build /src/build/release/evidenced /src/build/release/evidencectl /usr/local/bin/
+COPY --from=build /src/build/release/evidenced /src/build/release/evidencectl /src/bin/evidenced-backup /usr/local/bin/
 COPY --from=build /src/web/dist /usr/local/share/evidenced/console
 
-# Inside a container nobody is at its loopback. Beyond it the daemon serves only with keys: EVIDENCED_TOKEN_JWKS.
+# Inside a container nobody is at its loopback. Beyond it the daemon needs EVIDENCED_SIGN_IN_URL or EVIDENCED_TOKEN_JWKS.
 ENV EVIDENCED_DATA=/data EVIDENCED_LISTEN=0.0.0.0:8080 EVIDENCED_ADMIN_LISTEN=0.0.0.0:8081
 EXPOSE 8080 8081
 VOLUME /data

@@ -19,4 +19,4 @@ dist:
 ## make deb             a Debian package for this system, built from that tarball; needs: sh deploy/bootstrap package
 deb: dist
 	rm -rf $(DIST_TREE) && tar -C $(DIST) -xzf $(DIST_TREE).tar.gz
-	cd $(DIST_TREE) && MAKEFLAGS= dpkg-buildpackage --build=binary --no-sign
+	cd $(DIST_TREE) && MAKEFLAGS= PROFILE=release BUILD=build dpkg-buildpackage --build=binary --no-sign

@@ -4,10 +4,11 @@ DOCDIR        = $(DESTDIR)$(PREFIX)/share/doc/evidenced
 SHAREDIR      = $(DESTDIR)$(PREFIX)/share/evidenced
 UNITDIR       = $(DESTDIR)$(PREFIX)/lib/systemd/system
 SYSUSERSDIR   = $(DESTDIR)$(PREFIX)/lib/sysusers.d
-UNITS         = evidenced.service evidenced.socket
+UNITS         = evidenced.service evidenced.socket evidenced-backup.service evidenced-backup.timer
+BIN_SCRIPTS   = evidenced-local evidenced-setup evidenced-backup
 # Installed under their paths in the checkout, so that the links between them work.
 DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deploy/nginx.conf deploy/alerts.yaml \
-                api/openapi.yaml api/openapi-3.0.json api/client/README.md \
+                deploy/Caddyfile deploy/compose.https.yaml api/openapi.yaml api/openapi-3.0.json api/client/README.md \
                 $(wildcard docs/*/*.* api/problems/*.md examples/*.*)
 
 .PHONY: install install-docs uninstall
@@ -15,15 +16,15 @@ DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deplo
 ## make install         install below $(DESTDIR)$(PREFIX)
 install: programs manual console-if-possible install-docs
 	install -d $(DESTDIR)$(PREFIX)/bin $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
-	install -m 755 $(PROGRAMS) bin/evidenced-local $(DESTDIR)$(PREFIX)/bin
+	install -m 755 $(PROGRAMS) $(BIN_SCRIPTS:%=bin/%) $(DESTDIR)$(PREFIX)/bin
 	install -D -m 755 -t $(SHAREDIR) deploy/lock-certificates
-	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml
+	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml deploy/Caddyfile
 	install -D -m 644 -t $(SHAREDIR)/examples $(filter-out %.md,$(wildcard examples/*.*))
 	test ! -e $(CONSOLE)/index.html || install -D -m 644 -t $(SHAREDIR)/console $(CONSOLE)/*
 	install -m 644 $(O)/man/evidenced.1 $(O)/man/evidencectl.1 $(MANDIR)
 	install -m 644 $(O)/man/evidencectl.bash $(COMPLETIONDIR)/evidencectl
 	install -m 644 $(UNITS:%=systemd/%) $(UNITDIR)
-	sed -i 's|/usr/local/bin|$(PREFIX)/bin|' $(UNITDIR)/evidenced.service
+	sed -i 's|/usr/local/bin|$(PREFIX)/bin|' $(UNITDIR)/evidenced.service $(UNITDIR)/evidenced-backup.service
 	install -m 644 systemd/evidenced.sysusers $(SYSUSERSDIR)/evidenced.conf
 
 install-docs:
@@ -32,7 +33,7 @@ install-docs:
 
 ## make uninstall       remove what install put there
 uninstall:
-	rm -f $(DESTDIR)$(PREFIX)/bin/evidenced $(DESTDIR)$(PREFIX)/bin/evidencectl $(DESTDIR)$(PREFIX)/bin/evidenced-local
+	rm -f $(DESTDIR)$(PREFIX)/bin/evidenced $(DESTDIR)$(PREFIX)/bin/evidencectl $(BIN_SCRIPTS:%=$(DESTDIR)$(PREFIX)/bin/%)
 	rm -f $(MANDIR)/evidenced.1 $(MANDIR)/evidencectl.1 $(COMPLETIONDIR)/evidencectl
 	rm -f $(UNITS:%=$(UNITDIR)/%) $(SYSUSERSDIR)/evidenced.conf
 	rm -rf $(DOCDIR) $(SHAREDIR)

@@ -39,6 +39,15 @@ test('the daemon takes every configuration that stands in a compose file', () =>
   for (const { environment } of composes.flatMap(daemons)) accepted({ ...image(), ...environment });
 });
 
+test("the team's compose file has sign-in, and gives Caddy every variable of its configuration", () => {
+  const { evidenced, caddy } = JSON.parse(JSON.stringify(yaml('deploy/compose.https.yaml').services).replace(/\$\{SITE[^}]*\}/g, 'reviews.example.org'));
+  accepted({ ...image(), ...evidenced.environment });
+  assert.equal(evidenced.environment.EVIDENCED_SIGN_IN_URL, `https://${caddy.environment.SITE}`);
+  assert.equal(caddy.environment.UPSTREAM, image()['EVIDENCED_LISTEN']!.replace('0.0.0.0', 'evidenced'));
+  assert.deepEqual([...text('deploy/Caddyfile').matchAll(/\{\$(\w+)\}/g)].map(([, name]) => name), Object.keys(caddy.environment));
+  assert.equal(evidenced.ports, undefined); // it trusts every private address as a proxy
+});
+
 test('the daemon takes the configuration file that is installed, with all its suggestions taken up', () => {
   const file = join(fresh, 'evidenced.conf');
   const suggested = text('systemd/evidenced.conf').replace(/^#(?=[a-z-]+ = )/gm, '');

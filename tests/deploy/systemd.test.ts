@@ -10,7 +10,7 @@ const service = join(units, 'evidenced.service');
 const skip = without('systemd-analyze');
 
 test('systemd understands the units as they are installed', { skip }, () => {
-  const { status, stdout, stderr } = run('systemd-analyze', ['verify', '--man=no', service, join(units, 'evidenced.socket')]);
+  const { status, stdout, stderr } = run('systemd-analyze', ['verify', '--man=no', service, ...['.socket', '-backup.service', '-backup.timer'].map(name => join(units, `evidenced${name}`))]);
   assert.deepEqual({ status, said: stdout + stderr }, { status: 0, said: '' });
 });
 

@@ -1,0 +1,39 @@
+# The Debian package as its users meet it: installed on a fresh system, booted in a container that has only a loopback.
+
+PACKAGE_CHECK = $(BUILD)/package
+DEBIAN_SUITE  = $(shell . /etc/os-release && [ "$$ID" = debian ] && echo "$$VERSION_CODENAME")
+CAN_BOOT      = $(and $(filter 0,$(shell id -u)),$(DEBIAN_SUITE),$(shell command -v mmdebstrap),$(shell command -v systemd-nspawn),$(shell command -v dh))
+
+CHECK_FULL_STAGES += check-package@test
+
+.PHONY: check-package run-package-test
+
+# Debian with nothing of evidenced installed. The dependencies are in apt's cache, because the test has no network.
+$(PACKAGE_CHECK)/root.made: debian/control mk/libraries
+	@echo '  MMDEBSTRAP $(DEBIAN_SUITE)'
+	@rm -rf $(PACKAGE_CHECK)/root && mkdir -p $(@D)
+	@mmdebstrap --quiet --variant=apt --include=systemd-sysv,dbus,sudo --skip=cleanup/apt \
+	    --customize-hook="upload $$(echo $(DIST)/evidenced_*.deb) /tmp/evidenced.deb" \
+	    --customize-hook='chroot "$$1" env -u APT_CONFIG apt-get install -qq --install-recommends --download-only /tmp/evidenced.deb caddy' \
+	    $(DEBIAN_SUITE) $(PACKAGE_CHECK)/root
+	@cd $(PACKAGE_CHECK)/root/etc && echo localhost >hostname && echo 127.0.0.1 localhost >hosts && rm -f resolv.conf
+	@touch $@
+
+## make check-package   build the last commit's package, and follow the README with it under systemd and Caddy (as root)
+check-package: web/node_modules/.package-lock.json tests/console/node_modules/.package-lock.json
+	@if [ -n '$(CAN_BOOT)' ]; then \
+	    mkdir -p $(PACKAGE_CHECK); \
+	    $(MAKE) deb >$(PACKAGE_CHECK)/deb.log 2>&1 || { tail -n 40 $(PACKAGE_CHECK)/deb.log; exit 1; }; \
+	    $(MAKE) --no-print-directory run-package-test; \
+	else \
+	    echo 'skipped: check-package needs root on Debian, and: sh deploy/bootstrap check-package'; \
+	    mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE); \
+	fi
+
+# With the package that is in $(DIST).
+run-package-test: $(PACKAGE_CHECK)/root.made
+	@rm -rf $(PACKAGE_CHECK)/tests
+	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(PACKAGE_CHECK)/tests tests/console/package/*.test.ts
+	@ln -s $(abspath tests/console/node_modules tests/console/package.json) $(PACKAGE_CHECK)/tests
+	@NODE=$(NODE) SYSTEM_ROOT=$(abspath $(PACKAGE_CHECK))/root DIST=$(abspath $(DIST)) unshare --net \
+	    sh -c 'ip link set lo up && exec "$$@"' sh tests/http/run -t $(BUILD)/totals/check-package@$(PROFILE) $(PACKAGE_CHECK)/tests
