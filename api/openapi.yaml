@@ -122,6 +122,10 @@ tags:
     description: Finding, merging and removing studies. See docs/guide/duplicates.md.
   - name: People
     description: The caller's identity, erasure and invitations.
+  - name: Sign-in
+    description: |-
+      Built-in sign-in by links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
+      `Origin` header equal to it.
   - name: Reports
     description: The PRISMA 2020 flow, and agreement between reviewers.
   - name: Screening
@@ -400,6 +404,106 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+    delete:
+      operationId: deleteProject
+      tags:
+        - Projects
+      summary: Delete an archived project
+      description: |-
+        The project disappears at once, for all members. Its records are then erased in the background: read `/deletion` until
+        its `status` is `succeeded`. This cannot be undone or cancelled. `InUse` unless the project is archived, and `Fenced` while
+        one of its operations is running. The request needs no key: a repetition returns the deletion's progress.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProjectDeletionView"
+              example:
+                projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                status: running
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:30:00.000Z
+                finishedAt: null
+                erased: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `InUse`: In use.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/InUse"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    InUse: "#/components/schemas/InUse"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteProject
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - InUse
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/members:
     post:
@@ -894,7 +998,8 @@ paths:
       tags:
         - People
       summary: Erase a name and address
-      description: Users can erase their own, and the operator anyone's. Work and memberships remain under the id.
+      description: Users can erase their own, and the operator anyone's. It ends the person's browser sessions. Work and
+        memberships remain under the id.
       parameters:
         - $ref: "#/components/parameters/Investigator"
       responses:
@@ -1377,6 +1482,1216 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/sign-up:
+    post:
+      operationId: signUp
+      tags:
+        - Sign-in
+      summary: Accept an invitation with a new account
+      description: |-
+        Creates an account with the invitation's roles and sets the session cookie. It never signs in to an existing account.
+
+        The body has at most 4 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SignUpRequest"
+            example:
+              secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6
+              device: Firefox on Linux
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignInReceipt"
+              example:
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SignUp
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/sign-in/preview:
+    post:
+      operationId: previewSignInLink
+      tags:
+        - Sign-in
+      summary: Show whose account a link opens
+      description: |-
+        Leaves the link unused. A link that is not valid is `Refused`.
+
+        The body has at most 4 KiB.
+      parameters: []
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkRequest"
+            example:
+              secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkPreview"
+              example:
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewSignInLink
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/sign-in:
+    post:
+      operationId: signIn
+      tags:
+        - Sign-in
+      summary: Use a sign-in link
+      description: |-
+        Uses the link up and sets the session cookie. A link that is unknown, used, expired or revoked is `Refused`.
+
+        The body has at most 4 KiB.
+      parameters: []
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SignInRequest"
+            example:
+              secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6
+              device: Firefox on Linux
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignInReceipt"
+              example:
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SignIn
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/sign-in/token:
+    post:
+      operationId: createToken
+      tags:
+        - Sign-in
+      summary: Exchange the session cookie for a token
+      description: The only operation that reads the cookie. `Unauthenticated` without a live session.
+      parameters: []
+      security: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TokenReceipt"
+              example:
+                token: eyJhbGciOiJFZERTQSJ9.e30.c2lnbmF0dXJl
+                expiresInSeconds: 300
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                sessionId: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateToken
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - Unauthenticated
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/sign-in/mail:
+    post:
+      operationId: requestMailLink
+      tags:
+        - Sign-in
+      summary: Request a sign-in link by mail
+      description: |-
+        The response is the same whether or not anybody has confirmed the address. An address gets at most three links in 30 minutes.
+
+        The body has at most 4 KiB.
+      parameters: []
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddressRequest"
+            example:
+              address: ada@example.org
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailLinkReceipt"
+              example:
+                expiresInMinutes: 30
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RequestMailLink
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/operator/sign-in-links:
+    post:
+      operationId: createOperatorLink
+      tags:
+        - Sign-in
+      summary: Create a sign-in link for anybody
+      description: |-
+        For the operator at the control socket; `NotFound` for everybody else. Without `investigatorId` and `newAccount` the link is for the owner, the first account. It revokes the operator's previous link for that person.
+
+        The body has at most 4 KiB.
+      parameters: []
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OperatorLinkRequest"
+            example:
+              expiresInHours: 1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkReceipt"
+              example:
+                url: https://reviews.example.org/app/#/sign-in/9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6
+                expiresAt: 2026-03-01T09:46:00.000Z
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateOperatorLink
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/sign-in:
+    get:
+      operationId: getAccount
+      tags:
+        - Sign-in
+      summary: List your sessions
+      description: Also returns the address that your sign-in links go to.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions:
+                  - id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+                    device: Firefox on Linux
+                    current: true
+                    createdAt: 2026-03-01T09:31:00.000Z
+                    usedAt: 2026-03-02T10:00:00.000Z
+                    expiresAt: 2026-05-31T10:00:00.000Z
+                address: null
+                pendingAddress: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetAccount
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/me/sign-in/links:
+    post:
+      operationId: createDeviceLink
+      tags:
+        - Sign-in
+      summary: Create a link for another device of your own
+      description: It lasts 15 minutes and revokes the previous one. Needs a token of a live session.
+      parameters: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkReceipt"
+              example:
+                url: https://reviews.example.org/app/#/sign-in/9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6
+                expiresAt: 2026-03-01T09:46:00.000Z
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateDeviceLink
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    delete:
+      operationId: revokeSignInLinks
+      tags:
+        - Sign-in
+      summary: Revoke your unused links
+      description: Needs a token of a live session.
+      parameters: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions:
+                  - id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+                    device: Firefox on Linux
+                    current: true
+                    createdAt: 2026-03-01T09:31:00.000Z
+                    usedAt: 2026-03-02T10:00:00.000Z
+                    expiresAt: 2026-05-31T10:00:00.000Z
+                address: null
+                pendingAddress: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RevokeSignInLinks
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/sign-in/sessions/{session}:
+    delete:
+      operationId: endBrowserSession
+      tags:
+        - Sign-in
+      summary: End one of your sessions
+      description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token works
+        until it expires, within about five minutes.
+      parameters:
+        - $ref: "#/components/parameters/Session"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions:
+                  - id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+                    device: Firefox on Linux
+                    current: true
+                    createdAt: 2026-03-01T09:31:00.000Z
+                    usedAt: 2026-03-02T10:00:00.000Z
+                    expiresAt: 2026-05-31T10:00:00.000Z
+                address: null
+                pendingAddress: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: EndBrowserSession
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/sign-in/address:
+    put:
+      operationId: setSignInAddress
+      tags:
+        - Sign-in
+      summary: Set the address for sign-in links
+      description: |-
+        Mails a confirmation link, at most three times in 30 minutes. Needs a token of a live session.
+
+        The body has at most 4 KiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddressRequest"
+            example:
+              address: ada@example.org
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions:
+                  - id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+                    device: Firefox on Linux
+                    current: true
+                    createdAt: 2026-03-01T09:31:00.000Z
+                    usedAt: 2026-03-02T10:00:00.000Z
+                    expiresAt: 2026-05-31T10:00:00.000Z
+                address: null
+                pendingAddress: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetSignInAddress
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    delete:
+      operationId: removeSignInAddress
+      tags:
+        - Sign-in
+      summary: Remove your address
+      description: Also stops notices to it, and revokes your unused links. Needs a token of a live session.
+      parameters: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions:
+                  - id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+                    device: Firefox on Linux
+                    current: true
+                    createdAt: 2026-03-01T09:31:00.000Z
+                    usedAt: 2026-03-02T10:00:00.000Z
+                    expiresAt: 2026-05-31T10:00:00.000Z
+                address: null
+                pendingAddress: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RemoveSignInAddress
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/sign-in/address/confirm:
+    post:
+      operationId: confirmSignInAddress
+      tags:
+        - Sign-in
+      summary: Confirm your address
+      description: |-
+        Needs the secret of the mailed link, and a token of a live session of the same account. Revokes your unused links.
+
+        The body has at most 4 KiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkRequest"
+            example:
+              secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions:
+                  - id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b
+                    device: Firefox on Linux
+                    current: true
+                    createdAt: 2026-03-01T09:31:00.000Z
+                    usedAt: 2026-03-02T10:00:00.000Z
+                    expiresAt: 2026-05-31T10:00:00.000Z
+                address: null
+                pendingAddress: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ConfirmSignInAddress
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/forms:
     post:
       operationId: createForm
@@ -1687,6 +3002,177 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+    delete:
+      operationId: deleteForm
+      tags:
+        - Forms
+      summary: Delete an unused form
+      description: |-
+        `InUse` if a stage binds the form. The operation ends refused with `InUse` if the form has sessions or drafts.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5d2c7e1a-0b4f-8c3d-9e6a-7f1b2c3d4e5f
+                kind: definitionDeletion
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:30:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `InUse`: In use.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/InUse"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    InUse: "#/components/schemas/InUse"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteForm
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - InUse
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/forms/{form}/draft:
     post:
@@ -3864,6 +5350,178 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+    delete:
+      operationId: deleteStage
+      tags:
+        - Stages
+      summary: Delete an unused stage
+      description: |-
+        `InUse` if the stage has claims, pool events, change requests or external data. The operation then looks for votes,
+        sessions and drafts made in the stage, and ends refused with `InUse` if it finds one. The stage's form and profile stay.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5d2c7e1a-0b4f-8c3d-9e6a-7f1b2c3d4e5f
+                kind: definitionDeletion
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:30:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `InUse`: In use.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/InUse"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    InUse: "#/components/schemas/InUse"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteStage
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - InUse
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/settings:
     post:
       operationId: publishStageSettings
@@ -4075,7 +5733,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -4927,7 +6585,8 @@ paths:
       summary: Merge a duplicate into another study
       description: |-
         The study in the path becomes an alias of `into`, for which its votes and sessions then count. A reviewer who worked
-        on both counts once. The checks run now and again in the operation: poll `Location`, or send `Prefer: wait=30`.
+        on both counts once, and opposite screening outcomes become a conflict. `into` takes the fields that it lacks and the
+        retrieval status that is further along. The checks run now and again in the operation: poll `Location`, or send `Prefer: wait=30`.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -5118,7 +6777,7 @@ paths:
         - Duplicates
       summary: Undo a merge
       description: |-
-        Returns the merged study in the path to the review, with its votes and sessions. The pair is not offered as a duplicate again.
+        Returns the merged study in the path to the review, with its votes and sessions, and takes back what it gave the primary. The pair is not offered as a duplicate again.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -5127,7 +6786,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -5317,7 +6976,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/LockToken"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -5479,7 +7138,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/LockToken"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -5820,7 +7479,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -6094,7 +7753,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -6282,7 +7941,7 @@ paths:
         - $ref: "#/components/parameters/Pair"
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -13300,6 +14959,107 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/reviewers/{investigator}/draft:
+    delete:
+      operationId: discardAbandonedDraft
+      tags:
+        - Drafts
+      summary: Discard a former reviewer's draft
+      description: |-
+        Empties the draft of a person who no longer has the reviewer role, so that it stops blocking completion, merges and
+        removal. Their saved versions stay. Recorded in the study's history.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Investigator"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DraftReceipt"
+              example:
+                commandId: 60718293-a4b5-46c7-98e9-f00112233446
+                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                stamp: "117203451199488010"
+                etag: 8
+                baseVersion: null
+                holder: null
+                writeSeq: 6
+                leaseGeneration: 2
+                leaseExpiresAt: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DiscardAbandonedDraft
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/next:
     post:
       operationId: nextStudy
@@ -13316,7 +15076,7 @@ paths:
         - $ref: "#/components/parameters/Stage"
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -13428,7 +15188,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -13567,7 +15327,7 @@ paths:
         - $ref: "#/components/parameters/Stage"
         - $ref: "#/components/parameters/Study"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -13676,7 +15436,7 @@ paths:
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -14759,6 +16519,177 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+    delete:
+      operationId: deleteProfile
+      tags:
+        - Screening
+      summary: Delete an unused profile
+      description: |-
+        `InUse` if a stage uses or requires the profile. The operation ends refused with `InUse` if the profile has votes.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Profile"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5d2c7e1a-0b4f-8c3d-9e6a-7f1b2c3d4e5f
+                kind: definitionDeletion
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:30:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `InUse`: In use.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/InUse"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    InUse: "#/components/schemas/InUse"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteProfile
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - InUse
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/profiles/{profile}/draft:
     post:
@@ -16114,7 +18045,7 @@ paths:
         - Reconciliation
       summary: List a form's open tasks
       description: |-
-        In the order in which NextTask offers them.
+        In the order in which NextTask offers them. Tasks of studies that have left the form's stages are not listed, so a page can be short.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -16427,7 +18358,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/LockToken"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -17550,7 +19481,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -17805,6 +19736,289 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/gold/retract:
+    post:
+      operationId: retractGold
+      tags:
+        - Reconciliation
+      summary: Retract a study's gold
+      description: |-
+        Takes the gold out of exports, closes its queries and reopens the task. Exports as of an earlier time keep it. Bulk
+        approval does not publish it again. A reconciler who reviewed the study may retract only if they may reconcile it.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RetractGoldRequest"
+            example:
+              baseGold: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+              reason: Extracted from the wrong paper.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TaskReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                task:
+                  studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  state: open
+                  generation: 3
+                  goldId: null
+                  retractionId: 9e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                  versionId: null
+                  openQueries: 0
+                  reviewRequested: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `PublicationInProgress`: A publication is running.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: The content is not valid.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RetractGold
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/consensus:
+    post:
+      operationId: setFormConsensus
+      tags:
+        - Reconciliation
+      summary: Let reviewers reconcile their own studies
+      description: |-
+        Takes effect at once, without a publication. Gold that was already published stays.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FormConsensusRequest"
+            example:
+              consensus: true
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetFormConsensus
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/task/request-review:
     post:
@@ -18262,7 +20476,7 @@ paths:
         - Reconciliation
       summary: List a form's queries
       description: |-
-        Oldest first. Those who cannot resolve queries see their own.
+        Oldest first. Those who cannot resolve queries see their own. Open queries of studies that have left the form's stages are not listed.
 
         Any role in the project may do this.
       parameters:
@@ -18376,7 +20590,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/LockToken"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -20448,7 +22662,7 @@ paths:
         - $ref: "#/components/parameters/Change"
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -20597,7 +22811,7 @@ paths:
         - $ref: "#/components/parameters/Change"
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -20691,6 +22905,90 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/deletion:
+    get:
+      operationId: getProjectDeletion
+      tags:
+        - Projects
+      summary: Read the progress of a project's deletion
+      description: |-
+        For the administrator who requested it, and for the operator. It stays available after the deletion.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProjectDeletionView"
+              example:
+                projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                status: succeeded
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:30:00.000Z
+                finishedAt: 2026-03-01T09:30:04.000Z
+                erased: 31208
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProjectDeletion
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
         - OutOfMemory
   /v1/projects/{project}/stages/{stage}/progress:
     get:
@@ -21646,6 +23944,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -21763,6 +24070,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -21902,6 +24218,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -22028,6 +24353,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -22170,6 +24504,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -22286,6 +24629,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -22716,6 +25068,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -23273,6 +25634,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
+            `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -23799,6 +26169,34 @@ paths:
           $ref: "#/components/responses/NotFound"
 components:
   schemas:
+    AccountView:
+      type: object
+      description: The caller's sessions and sign-in address.
+      required:
+        - sessions
+        - address
+        - pendingAddress
+      properties:
+        sessions:
+          type: array
+          maxItems: 32
+          items:
+            $ref: "#/components/schemas/BrowserSessionView"
+          description: The live sessions.
+        address:
+          type:
+            - string
+            - "null"
+          maxLength: 254
+          x-max-bytes: 254
+          description: The confirmed address.
+        pendingAddress:
+          type:
+            - string
+            - "null"
+          maxLength: 254
+          x-max-bytes: 254
+          description: An address that awaits confirmation.
     AcquireLockRequest:
       type: object
       description: The lock to acquire.
@@ -23866,6 +26264,18 @@ components:
             - boolean
             - "null"
           description: Add what can be added and report the rest, instead of all or nothing.
+      additionalProperties: false
+    AddressRequest:
+      type: object
+      description: A mail address.
+      required:
+        - address
+      properties:
+        address:
+          type: string
+          maxLength: 254
+          x-max-bytes: 254
+          description: One plain ASCII address.
       additionalProperties: false
     AdjudicateRequest:
       type: object
@@ -25042,6 +27452,43 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: BodyTooLarge
           retryable: false
+    BrowserSessionView:
+      type: object
+      description: A signed-in browser.
+      required:
+        - id
+        - device
+        - current
+        - createdAt
+        - usedAt
+        - expiresAt
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The session's id.
+        device:
+          type:
+            - string
+            - "null"
+          maxLength: 80
+          x-max-bytes: 80
+          description: The label that the browser gave.
+        current:
+          type: boolean
+          description: Whether the caller's token is from this session.
+        createdAt:
+          type: string
+          format: date-time
+          description: When it signed in.
+        usedAt:
+          type: string
+          format: date-time
+          description: When it was last used, to within a day.
+        expiresAt:
+          type: string
+          format: date-time
+          description: When it ends, unless it is used again.
     BulkLock:
       type: object
       description: An operation's exclusive hold on a study.
@@ -26283,6 +28730,11 @@ components:
           items:
             $ref: "#/components/schemas/QuestionInput"
           description: The questions, in the order they are asked.
+        consensus:
+          type:
+            - boolean
+            - "null"
+          description: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
       additionalProperties: false
     CreateProfileRequest:
       type: object
@@ -27535,6 +29987,27 @@ components:
             maxLength: 20
             x-max-bytes: 20
           description: The fields that differ. One that a record lacks is in neither list.
+    EarlierImport:
+      type: object
+      description: An earlier import of the same file, which was not undone.
+      required:
+        - operationId
+        - requestedAt
+        - sentence
+      properties:
+        operationId:
+          type: string
+          format: uuid
+          description: The earlier import.
+        requestedAt:
+          type: string
+          format: date-time
+          description: When it was requested.
+        sentence:
+          type: string
+          maxLength: 500
+          x-max-bytes: 500
+          description: The warning as text.
     EditFormRequest:
       type: object
       description: A new draft.
@@ -27755,6 +30228,7 @@ components:
         - `noConflict`: The votes on this study do not conflict.
         - `unresolved`: The candidates differ here. Give an answer or withdraw it.
         - `invalidPair`: Pair instances of different candidates, of one unit and under one parent.
+        - `optionRemoved`: The form's current version no longer has this option.
         - `notAReconciler`: This person is not a reconciler or administrator of the project.
         - `reviewerOrCandidate`: Give either a reviewer's id or the label of a candidate.
         - `noDependentForm`: This is not a stage with a form.
@@ -27909,6 +30383,7 @@ components:
         - noConflict
         - unresolved
         - invalidPair
+        - optionRemoved
         - notAReconciler
         - reviewerOrCandidate
         - noDependentForm
@@ -28278,6 +30753,9 @@ components:
           format: int64
           minimum: 0
           description: Answers in it.
+        gold:
+          $ref: "#/components/schemas/GoldCounts"
+          description: For a gold export.
         formVersions:
           type: array
           maxItems: 100000
@@ -28395,6 +30873,12 @@ components:
           type: string
           format: date-time
           description: When it was saved.
+        goldState:
+          $ref: "#/components/schemas/GoldState"
+          description: In gold exports.
+        consensus:
+          type: boolean
+          description: One of the study's reviewers reconciled this gold.
         answers:
           type: array
           maxItems: 10000
@@ -28969,7 +31453,7 @@ components:
       properties:
         complete:
           type: boolean
-          description: No record awaits a decision, no import is running, and the additional reports are among those included.
+          description: No record awaits a decision, no import is running, and the numbers entered as steps fit the counted ones.
         profiles:
           type: array
           maxItems: 64
@@ -28988,6 +31472,14 @@ components:
           maxLength: 64
           x-max-bytes: 64
           description: SHA-256 of the lists of studies behind the counts.
+        warnings:
+          type: array
+          maxItems: 16
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: Entered numbers that cannot be right, and files that are counted twice. Absent if there are none.
     FlowCount:
       type: object
       description: One number of the flow.
@@ -29238,6 +31730,16 @@ components:
           items:
             $ref: "#/components/schemas/QuestionChange"
           description: This page.
+    FormConsensusRequest:
+      type: object
+      description: Turns consensus on or off.
+      required:
+        - consensus
+      properties:
+        consensus:
+          type: boolean
+          description: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
+      additionalProperties: false
     FormEntryView:
       type: object
       description: A study's progress on one form.
@@ -29442,6 +31944,9 @@ components:
         capacity:
           $ref: "#/components/schemas/Capacity"
           description: Reviewers per study for this form.
+        consensus:
+          type: boolean
+          description: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
         stages:
           type: array
           maxItems: 32
@@ -29532,6 +32037,74 @@ components:
         queried:
           type: boolean
           description: It has an open query.
+    GoldCounts:
+      type: object
+      description: The studies in a gold export by state, and those left out. Not in format version 1.
+      required:
+        - current
+        - outdated
+        - queried
+        - leftOut
+      properties:
+        current:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Sound gold.
+        outdated:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Gold whose candidates or options changed.
+        queried:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Gold with an open or accepted query.
+        leftOut:
+          $ref: "#/components/schemas/GoldLeftOut"
+          description: Studies whose gold is not exported.
+    GoldLeftOut:
+      type: object
+      description: Studies whose gold is left out, by the first reason that applies.
+      required:
+        - gone
+        - excluded
+        - waiting
+        - notRetrieved
+        - retracted
+        - split
+      properties:
+        gone:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Removed, or merged into another study.
+        excluded:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Excluded at a screening step before the form.
+        waiting:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Pending or in conflict at such a step.
+        notRetrieved:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their full text was not retrieved.
+        retracted:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their gold was retracted.
+        split:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their gold drew on a study that was split off.
     GoldOrigin:
       type: string
       description: "`singleReviewer`: the only candidate's value. `unanimous`: every candidate's value. `reconciled`: the
@@ -29540,6 +32113,14 @@ components:
         - singleReviewer
         - unanimous
         - reconciled
+    GoldState:
+      type: string
+      description: "`current`: gold is sound. `outdated`: its candidates have changed, or it has an option that was since
+        mapped. `queried`: a query is open, or was accepted and awaits a correction."
+      enum:
+        - current
+        - outdated
+        - queried
     GoldView:
       type: object
       description: A gold snapshot.
@@ -29582,7 +32163,18 @@ components:
           description: Its candidates had already changed.
         outdated:
           type: boolean
-          description: It was replaced, or the task has reopened.
+          description: It was replaced, has an option that was since mapped, or the task has reopened.
+        state:
+          $ref: "#/components/schemas/GoldState"
+          description: As in exports. A snapshot that was replaced is `outdated`.
+        consensus:
+          type: boolean
+          description: One of the study's reviewers reconciled it.
+        retractionReason:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Set if this snapshot is a retraction, which has no answers.
         openQueries:
           type: integer
           format: int64
@@ -29872,6 +32464,13 @@ components:
           format: int64
           minimum: 0
           description: Rows that filled in empty fields of their study; 0 in a dry run.
+        fileDigest:
+          type: string
+          format: uuid
+          description: Identifies the file's bytes and the chosen sheet. Absent for imports made before 0.3.0.
+        repeats:
+          $ref: "#/components/schemas/EarlierImport"
+          description: A warning, also in a dry run, that the same file was imported before.
     ImportSourceRequest:
       type: object
       description: An import's new source.
@@ -29938,6 +32537,55 @@ components:
           maxLength: 500
           x-max-bytes: 500
           description: An explanation for the user.
+    InUse:
+      type: object
+      description: In use. Nothing was deleted.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:in-use
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: A fixed summary of the outcome.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status.
+        detail:
+          type: string
+          description: A message for the user.
+        instance:
+          type: string
+          description: The request id, as it appears in the log.
+        outcome:
+          type: string
+          const: InUse
+          description: The error type. Clients should branch on this.
+        retryable:
+          type: boolean
+          const: false
+          description: Whether the same request may succeed later.
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:in-use
+          title: In use
+          status: 409
+          detail: It is in use, or holds review work, so it cannot be deleted.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: InUse
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     InboxPage:
       type: object
       description: A page of notices.
@@ -30137,7 +32785,7 @@ components:
       additionalProperties: false
     InvitationState:
       type: string
-      description: An unused invitation also counts as `revoked` while its creator is not an administrator.
+      description: An unused invitation also counts as `revoked` while its creator is not an administrator, and after a restore.
       enum:
         - pending
         - accepted
@@ -30292,6 +32940,65 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: It is recorded.
+      additionalProperties: false
+    LinkPreview:
+      type: object
+      description: The account that a link opens.
+      required:
+        - investigatorId
+        - name
+      properties:
+        investigatorId:
+          type: string
+          format: uuid
+          description: Its id.
+        name:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its owner's name.
+    LinkReceipt:
+      type: object
+      description: A single-use sign-in link, which cannot be shown again.
+      required:
+        - url
+        - expiresAt
+        - investigatorId
+        - name
+      properties:
+        url:
+          type: string
+          maxLength: 500
+          x-max-bytes: 500
+          description: The link.
+        expiresAt:
+          type: string
+          format: date-time
+          description: When it expires.
+        investigatorId:
+          type: string
+          format: uuid
+          description: Whose account it opens.
+        name:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: That person's name.
+    LinkRequest:
+      type: object
+      description: A link.
+      required:
+        - secret
+      properties:
+        secret:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The last part of the link.
       additionalProperties: false
     LockHeld:
       type: object
@@ -30666,6 +33373,18 @@ components:
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
           since: 2026-03-01T11:58:00.000Z
+    MailLinkReceipt:
+      type: object
+      description: The request was accepted.
+      required:
+        - expiresInMinutes
+      properties:
+        expiresInMinutes:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 1440
+          description: How long a mailed link lasts.
     MailPreference:
       type: object
       description: A person's mail preference.
@@ -31401,6 +34120,8 @@ components:
         - split
         - duplicateSearch
         - batchOpening
+        - definitionDeletion
+        - projectDeletion
     OperationPage:
       type: object
       description: One page of operations.
@@ -31724,6 +34445,35 @@ components:
           maxLength: 60
           x-max-bytes: 60
           description: "The refusal's outcome: `ValidationFailed`, or `Refused` if the requester lost permission."
+    OperatorLinkRequest:
+      type: object
+      description: Whom the link is for.
+      properties:
+        investigatorId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A person whom the service knows.
+        newAccount:
+          type:
+            - boolean
+            - "null"
+          description: Create an account, which may create projects.
+        canCreateProjects:
+          type:
+            - boolean
+            - "null"
+          description: Let the person create projects from now on. False changes nothing.
+        expiresInHours:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 72
+          description: The default is 1.
+      additionalProperties: false
     OptionMapping:
       type: object
       description: A replacement for a removed option.
@@ -32257,7 +35007,7 @@ components:
     PoolState:
       type: string
       description: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some
-        (`inProgress`), the target is met (`ready`)."
+        (`inProgress`), the target is met (`ready`). For a blinded reviewer it depends on the number of votes alone."
       enum:
         - untouched
         - inProgress
@@ -32677,6 +35427,43 @@ components:
           format: int64
           minimum: 0
           description: Which generation of the publication policy.
+    ProjectDeletionView:
+      type: object
+      description: The deletion of a project.
+      required:
+        - projectId
+        - status
+        - requestedBy
+        - requestedAt
+        - finishedAt
+        - erased
+      properties:
+        projectId:
+          type: string
+          format: uuid
+          description: The deleted project.
+        status:
+          $ref: "#/components/schemas/OperationStatus"
+          description: "`running` or `succeeded`."
+        requestedBy:
+          type: string
+          format: uuid
+          description: Who deleted it.
+        requestedAt:
+          type: string
+          format: date-time
+          description: When it disappeared.
+        finishedAt:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: When its last record was erased; null until then.
+        erased:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Records erased so far.
     ProjectPage:
       type: object
       description: One page of projects.
@@ -32720,6 +35507,9 @@ components:
           items:
             $ref: "#/components/schemas/Role"
           description: The caller's roles; empty for the operator.
+        archived:
+          type: boolean
+          description: True while the project is read-only.
     ProjectView:
       type: object
       description: A project.
@@ -33896,6 +36686,12 @@ components:
           items:
             $ref: "#/components/schemas/InstancePair"
           description: Instances that the reviewers named differently.
+        unpaired:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/Unpairing"
+          description: Instances that share a name but are not the same. They get new ids, which `pairs` may name.
     ResolutionInput:
       type: object
       description: Decisions laid over the agreed answers.
@@ -33924,6 +36720,14 @@ components:
           items:
             $ref: "#/components/schemas/InstancePairInput"
           description: Instances that the reviewers named differently.
+        unpaired:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/UnpairingInput"
+          description: Instances that share a name but are not the same. They get new ids, which `pairs` may name.
       additionalProperties: false
     ResolveQueryRequest:
       type: object
@@ -33956,6 +36760,23 @@ components:
         - damagedLog
         - detected
         - declared
+    RetractGoldRequest:
+      type: object
+      description: Retracts gold.
+      required:
+        - baseGold
+        - reason
+      properties:
+        baseGold:
+          type: string
+          format: uuid
+          description: The task's `goldId`.
+        reason:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why. It is recorded.
+      additionalProperties: false
     RetrievalRequest:
       type: object
       description: A new retrieval status.
@@ -34893,6 +37714,53 @@ components:
           type: string
           format: uuid
           description: Another form that has it.
+    SignInReceipt:
+      type: object
+      description: A new session. Its secret is in the cookie.
+      required:
+        - investigatorId
+      properties:
+        investigatorId:
+          type: string
+          format: uuid
+          description: Who is signed in.
+    SignInRequest:
+      type: object
+      description: A link to use.
+      required:
+        - secret
+      properties:
+        secret:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The last part of the link.
+        device:
+          type:
+            - string
+            - "null"
+          maxLength: 80
+          x-max-bytes: 80
+          description: A label for the list of sessions.
+      additionalProperties: false
+    SignUpRequest:
+      type: object
+      description: The invitation to accept.
+      required:
+        - secret
+      properties:
+        secret:
+          type: string
+          format: uuid
+          description: The secret from the invitation link.
+        device:
+          type:
+            - string
+            - "null"
+          maxLength: 80
+          x-max-bytes: 80
+          description: A label for the list of sessions.
+      additionalProperties: false
     SizeLimitExceeded:
       type: object
       description: Too large. The request exceeds a size limit.
@@ -36534,6 +39402,10 @@ components:
             - "null"
           format: uuid
           description: The gold snapshot.
+        retractionId:
+          type: string
+          format: uuid
+          description: The snapshot that retracted the gold, until gold is published again.
         versionId:
           type:
             - string
@@ -36596,6 +39468,10 @@ components:
             - "null"
           format: uuid
           description: The gold snapshot.
+        retractionId:
+          type: string
+          format: uuid
+          description: The snapshot that retracted the gold, until gold is published again.
         versionId:
           type:
             - string
@@ -36626,6 +39502,34 @@ components:
           type: string
           format: date-time
           description: When it stops opening streams.
+    TokenReceipt:
+      type: object
+      description: A bearer token.
+      required:
+        - token
+        - expiresInSeconds
+        - investigatorId
+        - sessionId
+      properties:
+        token:
+          type: string
+          maxLength: 16384
+          x-max-bytes: 16384
+          description: The token.
+        expiresInSeconds:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 3600
+          description: Its lifetime.
+        investigatorId:
+          type: string
+          format: uuid
+          description: Who is signed in.
+        sessionId:
+          type: string
+          format: uuid
+          description: The cookie's session.
     Unauthenticated:
       type: object
       description: Sign in first. The person has to sign in again.
@@ -36674,6 +39578,39 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Unauthenticated
           retryable: false
+    Unpairing:
+      type: object
+      description: Takes one candidate's instance out of those that it was lined up with.
+      required:
+        - instance
+        - candidate
+      properties:
+        instance:
+          type: string
+          format: uuid
+          description: Its id in the comparison.
+        candidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: A candidate's label in the comparison, such as `A`.
+    UnpairingInput:
+      type: object
+      description: Takes one candidate's instance out of those that it was lined up with.
+      required:
+        - instance
+        - candidate
+      properties:
+        instance:
+          type: string
+          format: uuid
+          description: Its id in the comparison.
+        candidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: A candidate's label in the comparison, such as `A`.
+      additionalProperties: false
     UnsupportedMediaType:
       type: object
       description: Unsupported media type. The client has a bug.
