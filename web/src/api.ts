@@ -46,7 +46,10 @@ export function nullIfMissing(error: unknown): null {
 
 export const PROJECT = '/v1/projects/{project}';
 type Relative<P> = P extends `${typeof PROJECT}${infer Rest}` ? Rest : never;
-type Operation<P extends string, M extends 'get' | 'post' | 'delete'> = OperationOf<`${typeof PROJECT}${P}` & keyof paths, M>;
+type Operation<P extends string, M extends 'get' | 'post' | 'delete'> = OperationOf<
+  `${typeof PROJECT}${P}` & keyof paths,
+  M
+>;
 type Ids<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Record<Name, string> & Ids<Rest> : object;
 type Query<P extends string> = RequestOf<Operation<P, 'get'>>['query'];
 type Item<T> = T extends { items: (infer I)[] } ? I : never;

@@ -50,16 +50,15 @@ static void inbox_derive(struct evd_call *call) {
         view.unread += !evd_notice_is_resolved(state->unread[i], &state->of_unread[i]);
     for (size_t i = 0; i < state->page.count; i++) {
         const struct evd_inbox_item *item = item_at(state, i);
-        view.items.items[i] =
-            (struct evd_notice_view){.id = item->base.id,
-                                     .kind = item->content->kind,
-                                     .message = evd_text_from(evd_notice_message(item->content)),
-                                     .is_arrival = item->content->is_arrival,
-                                     .subject = item->content->subject,
-                                     .study = item->content->study,
-                                     .at = item->at,
-                                     .is_read = evd_uuid_is_nil(item->unread_by),
-                                     .resolved = evd_notice_is_resolved(item, &state->of_page[i])};
+        view.items.items[i] = (struct evd_notice_view){.id = item->base.id,
+                                                       .kind = item->content->kind,
+                                                       .message = evd_text_from(evd_notice_message(item->content)),
+                                                       .is_arrival = item->content->is_arrival,
+                                                       .subject = item->content->subject,
+                                                       .study = item->content->study,
+                                                       .at = item->at,
+                                                       .is_read = evd_uuid_is_nil(item->unread_by),
+                                                       .resolved = evd_notice_is_resolved(item, &state->of_page[i])};
     }
     evd_call_receipt(call, &evd_type_inbox_page, &view);
 }

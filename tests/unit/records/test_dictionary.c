@@ -53,6 +53,7 @@ static const struct {
     {62, "stagedUpload"},
     {63, "citationBackfill"},
     {64, "secondaryIdentity"},
+    {66, "outcomeBackfill"},
     {70, "bulkChunk"},
     {71, "bulkChange"},
     {72, "bulkIdentifier"},
