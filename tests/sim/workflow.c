@@ -6,10 +6,10 @@
  */
 #include "oracle.h"
 
+#include "commands/gold/views.h"
 #include "evidenced/domain/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/tasks.h"
-#include "commands/gold/views.h"
 
 /* Bodies are JSON with single quotes and $variables. */
 #define SESSION "'stage':$stage,'baseVersion':$base,'draft':$draft"
@@ -264,6 +264,9 @@ void sim_workflow_step(struct sim *sim) {
     bool needs_base =
         action->body != NULL && strstr(action->body, "$base") != NULL && strstr(action->body, "'answers'") == NULL;
     if (needs_base && evd_uuid_is_nil(STORED(FORM_SESSION, form_session, ids.session)->current_version)) return;
+    if (command == &evd_command_withdraw_vote &&
+        json_is_null(own_vote(sim_screening_of(STORED(STUDY, study, ids.study)), ids.investigator)))
+        return;
     bool by_reviewer = command->needs == EVD_CAN_EXTRACT || command == &evd_command_request_change;
     struct sim_intent *intent =
         sim_intent_new(sim, command, ids_in_path(command, ids), by_reviewer ? ids.investigator : sim->admin_id,
