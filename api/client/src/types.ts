@@ -18,7 +18,9 @@ type ProblemJson<R> = R extends { content: { 'application/problem+json': infer T
 export type RequestOf<O> =
   & (O extends { parameters: { path: infer T } } ? { path: T } : { path?: never })
   & (O extends { parameters: { query?: infer T } } ? { query?: T } : { query?: never })
-  & (O extends { requestBody: { content: { 'application/json': infer T } } } ? { body: T } : { body?: never });
+  & (O extends { requestBody: { content: { 'application/json': infer T } } } ? { body: T }
+    : O extends { requestBody?: never } ? { body?: never }
+    : O extends { requestBody?: { content: { 'application/json': infer T } } } ? { body?: T } : { body?: never });
 
 /** What a success carries. */
 export type AnswerOf<O> = O extends { responses: infer R }
