@@ -333,7 +333,7 @@ static void place_namesakes(struct aligner *aligner, struct group group) {
         describe(aligner, group.items[i]);
     for (size_t from = 0; from < group.count;) {
         struct group run = run_at(group, from);
-        qsort(run.items, run.count, sizeof *run.items, by_content);
+        qsort(run.items, run.count, sizeof(void *), by_content);
         from += run.count;
     }
     struct group model = choose_model(group);
@@ -385,7 +385,7 @@ static bool place_level(struct aligner *aligner, size_t depth) {
         if (instance->answer->path_count == depth) level[count++] = instance;
         has_deeper |= instance->answer->path_count > depth;
     }
-    qsort(level, count, sizeof *level, by_key);
+    qsort(level, count, sizeof(void *), by_key);
     for (enum round round = BY_NAME; round < ROUNDS; round++)
         for (size_t from = 0; from < count;) {
             struct group group = {level + from, 1};
