@@ -49,7 +49,7 @@ test('the owner invites a colleague, who adds a device and ends its session', { 
   await phone.reload();
   await sees(phone, 'Welcome');
 
-  await click(tab, 'Sign out');
+  await tab.getByRole('button', { name: 'Sign out' }).click();
   await sees(tab.getByRole('alertdialog'), 'only signed-in browser');
   await click(tab.getByRole('alertdialog'), 'Sign out');
   await sees(tab, 'Welcome');
@@ -62,6 +62,7 @@ test('a reload that cuts off a token renewal leaves the person signed in', { ski
   t.after(() => provider.close());
   const daemon = await Daemon.start({
     'console-directory': 'web/dist', 'console-client-id': 'console', 'token-jwks': 'discover', 'token-issuer': provider.issuer, 'token-audience': 'evidenced',
+    'console-auth-parameters': 'resource=urn:evidenced',
   });
   t.after(() => daemon.done());
   provider.register(`${daemon.api}/app/`);
