@@ -87,7 +87,8 @@ const struct evd_ctl_verb evd_ctl_verb_import = {
              EVD_CTL_TAKES(SKIP_REFUSED) | EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(ENCODING) | EVD_CTL_TAKES(SHEET),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Import references from a file.",
-    .details = "Reads CSV, TSV, XLSX, RIS, PubMed, EndNote, Web of Science and BibTeX. Prints the operation's id, how "
+    .details = "Reads CSV, TSV, XLSX, RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP XML, CSL-JSON and BibTeX. "
+               "Prints the operation's id, how "
                "the file was read, how many records were added, matched or refused, and the first rows that need "
                "attention. A match fills in the study's empty fields. All or nothing, unless --skip-refused is given. "
                "FILE - is standard input. A file that is called list, show or undo is ./list, ./show or ./undo.",

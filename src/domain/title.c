@@ -173,9 +173,9 @@ static bool is_spelling_variant(struct evd_text a, struct evd_text b, bool is_st
 }
 
 /* The last word is never an article: "hepatitis A". */
-static bool take_article(struct evd_text *text) {
+static bool take_article(struct evd_text *text, bool takes_a) {
     static const char *const articles[] = {"a ", "an ", "the ", "and "};
-    for (size_t i = 0; i < sizeof articles / sizeof *articles; i++) {
+    for (size_t i = takes_a ? 0 : 1; i < sizeof articles / sizeof *articles; i++) {
         if (!evd_text_starts_with(*text, evd_text_from(articles[i]))) continue;
         *text = skip(*text, strlen(articles[i]));
         return true;
@@ -202,10 +202,13 @@ static bool take_equal(struct evd_text *a, struct evd_text *b) {
     return true;
 }
 
-static bool take_word(struct evd_text *a, struct evd_text *b, bool is_strict) {
+/* Strictly, "a" is an article only at the start of a title or subtitle: "hepatitis A in adults". */
+static bool take_word(struct evd_text *a, struct evd_text *b, bool is_strict, bool is_first) {
+    bool takes_a =
+        !is_strict || is_first || evd_text_starts_with(*a, EVD_TEXT(":")) || evd_text_starts_with(*b, EVD_TEXT(":"));
     *a = skip_separator(*a);
     *b = skip_separator(*b);
-    if (take_equal(a, b) || take_article(a) || take_article(b)) return true;
+    if (take_equal(a, b) || take_article(a, takes_a) || take_article(b, takes_a)) return true;
     struct evd_text left = first_word(*a), right = first_word(*b);
     *a = skip(*a, left.size_bytes);
     *b = skip(*b, right.size_bytes);
@@ -216,8 +219,8 @@ static bool take_word(struct evd_text *a, struct evd_text *b, bool is_strict) {
 static bool starts_with_title(struct evd_text whole, struct evd_text part, bool is_strict) {
     bool is_main_title = part.size_bytes >= MAIN_TITLE_BYTES;
     if (part.size_bytes >= TRUNCATED_BYTES && evd_text_starts_with(whole, part)) return true;
-    while (part.size_bytes > 0)
-        if (!take_word(&whole, &part, is_strict)) return false;
+    for (bool is_first = true; part.size_bytes > 0; is_first = false)
+        if (!take_word(&whole, &part, is_strict, is_first)) return false;
     return whole.size_bytes == 0 || (is_main_title && whole.bytes[0] == ':');
 }
 

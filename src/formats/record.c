@@ -190,8 +190,23 @@ static void store_former(struct evd_record_builder *builder, enum evd_reference_
     append(slot, column, separator == NULL ? "" : separator, value, max_bytes(field));
 }
 
+/* Screening adds decisions to a record, in columns of their own or at the end of its notes. It stays the same record.
+ */
+static struct evd_text without_screening(struct evd_text name, struct evd_text value) {
+    static const char *const markers[] = {"RAYYAN-", "ASReview_", "Exclusion reason:"};
+    if (begins(name, "asreview_") ||
+        is_listed(name, "decision|screening decision|vote|included|label_included|reason|exclusion reason|"
+                        "exclusion_reason|reason for exclusion|reviewer|reviewerId|reviewer id|reviewer_id|"
+                        "reviewer name|screener"))
+        return (struct evd_text){0};
+    for (size_t i = 0; is_listed(name, "notes|note|N1") && i < sizeof markers / sizeof *markers; i++)
+        value = strip(head(value, find(value, markers[i])));
+    return ends(value, "|") ? strip(head(value, value.size_bytes - 1)) : value;
+}
+
 /* A sum, so that the order of the columns does not count. */
 static void add_to_digest(struct evd_record_builder *builder, struct evd_text name, struct evd_text value) {
+    value = without_screening(name, value);
     if (value.size_bytes == 0) return;
     evd_uuid study;
     builder->has_study_id |= is_listed(name, "ID|studyId") && evd_uuid_parse(value, &study);

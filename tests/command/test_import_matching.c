@@ -317,6 +317,8 @@ START_TEST(abstracts_and_letters_that_share_a_doi_stay_apart_in_doubt) {
         {"Dietary nitrate,Lund A,S12", "Dietary nitrite,Lund A,S12", "2 0 0"},
         {"Dietary nitrate,Lund A,", "Dietary nitrite,Lund A,", "2 0 0"},
         {"Dietary nitrate,Lund A,12-19", "Dietary nitrete,Lund A,12", "1 1 0"},
+        {"Vaccines for hepatitis A in adults,Lund A,S1", "Vaccines for hepatitis in adults,Lund A,S1", "2 0 0"},
+        {"A trial of vaccines,Lund A,S1", "Trial of vaccines,Lund A,S1", "1 1 0"},
         {"Tumour size,Lund A,S12", "Tumor size,Lund A,", "1 1 0"},
         {"Falls at <65,Lund A,S4", "Falls at ≥65,Lund A,S4", "2 0 0"},
         {"Falls at 65,Lund A,S4", "Falls at >65,Lund A,S5", "2 0 0"},
@@ -353,6 +355,17 @@ START_TEST(records_that_differ_in_a_column_that_is_not_read_stay_apart) {
     (void)import(csv, "1 2 0");
     (void)import(csv, "0 3 0");
     (void)import("TY  - JOUR\nID  - 0190aaaa-0000-7000-8000-000000000001\nTI  - Atlas\nER  - \n", "0 1 0");
+    end();
+}
+END_TEST
+
+START_TEST(screening_decisions_do_not_make_another_record) {
+    begin();
+    (void)import("title,notes\nAtlas,Reprint\n", "1 0 0");
+    (void)import("title,notes,Decision\nAtlas,Reprint,include\nAtlas,Reprint,exclude\n", "0 2 0");
+    (void)import("title,notes,asreview_label\nAtlas,Reprint,1\n", "0 1 0");
+    (void)import("title,notes\nAtlas,Reprint | RAYYAN-INCLUSION: {}\n", "0 1 0");
+    (void)import("title,notes\nAtlas,Second edition\n", "1 0 0");
     end();
 }
 END_TEST
@@ -453,4 +466,5 @@ EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_matc
               records_that_differ_in_a_column_that_is_not_read_stay_apart, a_file_that_a_release_imported_matches_again,
               subtitles_and_the_numbers_of_registrations_are_read,
               a_second_identifier_leads_to_the_study_until_its_import_is_undone,
-              a_doi_that_was_stored_damaged_is_found_until_it_is_corrected, a_long_check_reports_its_progress)
+              a_doi_that_was_stored_damaged_is_found_until_it_is_corrected,
+              screening_decisions_do_not_make_another_record, a_long_check_reports_its_progress)
