@@ -69,6 +69,8 @@ test('an invitation creates an account, and its administrator cannot sign in to 
   await body(bob.fetchToken());
   assert.deepEqual((await body(bob.ask('GET', '/v1/projects'))).items.map((item: any) => item.roles), [['reviewer']]);
   assert.equal((await body(bob.ask('GET', '/v1/me'))).canCreateProjects, false);
+  const members = await body(asOperator(daemon, 'GET', `${project}/members`));
+  assert.deepEqual(members.items.map((item: any) => item.investigatorId).sort(), [ada.id, bob.id].sort());
   const audit = await ada.ask('GET', `${project}/audit-log`);
   assert.ok(audit.text.includes('SignUp') && !audit.text.includes(secret) && !audit.text.includes('Phone of Bob'), audit.text);
 

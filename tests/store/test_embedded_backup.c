@@ -35,6 +35,9 @@ START_TEST(a_backup_opens_and_is_equal_and_apart) {
     }
     (void)snprintf(backup, sizeof backup, "%s.copy", directory);
     ck_assert_int_eq(evd_store_backup(store, backup).status, EVD_STORE_OK);
+    struct stat made;
+    ck_assert_int_eq(stat(backup, &made), 0);
+    ck_assert_uint_eq(made.st_mode & 0777U, 0700);
     ck_assert_int_eq(WRITE(deleting(thing_key(3), expected[3])), EVD_STORE_OK);
     ck_assert_int_eq(WRITE(inserting(thing_key(RECORDS), IMAGE(.rank = 999))), EVD_STORE_OK);
     struct evd_store *original = store;

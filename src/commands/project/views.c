@@ -133,6 +133,7 @@ static void members_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_list_members = {
     EVD_VIEW("ListMembers", "/v1/projects/{project}/members", EVD_CAN_SEE_OTHERS),
+    .operator_may = true, /* to find the id of somebody who is locked out */
     .answer = &evd_type_member_page,
     .query = EVD_QUERY_PAGE,
     .parse = members_parse,

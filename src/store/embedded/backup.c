@@ -24,6 +24,8 @@ struct evd_store_result evd_embedded_backup(struct evd_store *base, const char *
     if (said == NULL) rocksdb_checkpoint_create(checkpoint, directory, 0, &said);
     if (checkpoint != NULL) rocksdb_checkpoint_object_destroy(checkpoint);
     if (said != NULL) status = strstr(said, "No space") == NULL ? EVD_STORE_UNAVAILABLE : EVD_STORE_FULL;
+    /* It holds the signing key, and RocksDB creates it by the umask. */
+    if (status == EVD_STORE_OK && chmod(directory, 0700) != 0) status = EVD_STORE_UNAVAILABLE;
     rocksdb_free(said);
     evd_gate_leave(&store->gate);
     return evd_store_status_result(status);
