@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { attach, card, click, faults, launch, sees, skip, visit } from '../browser.js';
+import { attach, card, click, faults, launch, question, sees, skip, visit } from '../browser.js';
 import { Machine } from './machine.js';
 
 const SITE = 'reviews.localhost'; // Caddy certifies such names itself
@@ -88,6 +88,14 @@ test('three people join and vote', { skip }, async () => {
   await click(ada, 'Import 3 records');
   await card(ada, 'Finished').waitFor();
 
+  // A project's creator is only its administrator.
+  await visit(ada, 'My work');
+  await click(ada, 'add the Reviewer role');
+  await click(ada, 'Change roles');
+  await question(ada, 'Roles of Ada').getByLabel('Reviewer', { exact: true }).check();
+  await click(ada, 'Save roles');
+  await question(ada, 'Roles of Ada').waitFor({ state: 'detached' });
+
   const team = [ada];
   for (const name of ['Ben', 'Cleo']) {
     await visit(ada, 'Team');
@@ -137,7 +145,7 @@ test('the timer backs up, keeps 14 days, and the backup restores', { skip }, () 
   const backups = () => machine.output(`ls ${BACKUPS}`).split('\n'), earlier = backups();
 
   machine.output('systemctl stop evidenced');
-  assert.notEqual(machine.run('systemctl start evidenced-backup').status, 0);
+  assert.notEqual(machine.run('systemctl start evidenced-backup').status, 0); // evidencectl retries for 60 seconds
   assert.deepEqual(backups(), earlier);
 
   machine.output('systemctl start evidenced');
