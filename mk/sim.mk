@@ -66,17 +66,28 @@ check-sim-workflow: $(SIM)
 check-sim-workflow-more: $(SIM)
 	@$(SIM) --workflow --seed 61 --schedules 940 --steps 600 --jobs $(JOBS)
 
-check-sim-mutations: $(SIM)
+CHAIN_OBJS := $(patsubst %.c,$(O)/%.o,$(sort $(wildcard tests/sim/chain/*.c)))
+CHAIN      := $(O)/tests/sim/chain/chain
+
+CHECK_STAGES += check-sim-chain
+.PHONY: check-sim-chain
+
+check-sim-chain: $(CHAIN)
+	@EVIDENCED_TEST_STORE=simulated $(RUN) $(CHAIN)
+
+check-sim-mutations: $(SIM) $(CHAIN)
 	@COMPILE='$(CC) -D_GNU_SOURCE -Iinclude -Isrc -include evidenced/base/banned.h' LINK='$(CC) $(ALL_LDFLAGS)' \
-	    LIBS='$(filter-out %/main.o,$(SIM_OBJS)) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)' \
+	    LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS)) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)' \
 	    SOURCES=src MUTATIONS=tests/sim/mutations ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' \
-	    tests/unit/locks/mutate $(O)/sim-mutations $(O)/tests/sim/main
+	    EVIDENCED_TEST_STORE=simulated tests/unit/locks/mutate $(O)/sim-mutations $(O)/tests/sim/chain/main $(O)/tests/sim/main
 
 check-sim-store: $(SIM_STORE_TESTS)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(SIM_STORE_TESTS)
 
 $(SIM): $(SIM_OBJS) $(SUPPORT_OBJS) $(LIB)
+$(CHAIN): $(CHAIN_OBJS) $(SUPPORT_OBJS) $(LIB)
+$(SIM) $(CHAIN):
 	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $(SIM_OBJS) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
 
--include $(SIM_OBJS:.o=.d)
+-include $(SIM_OBJS:.o=.d) $(CHAIN_OBJS:.o=.d)

@@ -1,0 +1,67 @@
+#include "chain.h"
+
+#include "../../support/publishing.h"
+
+#include <stdlib.h>
+
+void chain_select(struct chain *chain, unsigned stage, unsigned study) {
+    chain->ids.stage = chain->stages[stage].id;
+    chain->ids.profile = chain->stages[stage].profile;
+    chain->ids.study = chain->studies[study];
+}
+
+struct asked *chain_request(struct chain *chain, const struct evd_command *command, unsigned who, char *body) {
+    struct evd_ids ids = chain->ids;
+#define KEEP_IF_NAMED(name)                                                                                            \
+    if (strstr(command->path, "{" #name "}") == NULL) ids.name = evd_uuid_nil();
+    EVD_PATH_IDS(KEEP_IF_NAMED)
+#undef KEEP_IF_NAMED
+    struct asked *asked = asked_new(&chain->house, command, ids, person(who), command_id(++chain->key), body);
+    free(body);
+    return asked;
+}
+
+bool chain_send(struct chain *chain, struct asked *asked) {
+    const struct evd_command *command = asked_call(asked)->command;
+    asked_go(asked);
+    asked_await(asked);
+    evd_uuid operation = asked_call(asked)->made;
+    reply_done(&chain->last);
+    chain->last = asked_end(asked);
+    if (chain->last.code != EVD_OK) return false;
+    if (command->commit == EVD_COMMIT_READ || command->scope == EVD_WRITES_CLAIMS) return true;
+    operations_finish(&chain->house);
+    return command->commit != EVD_COMMIT_OPERATION ||
+           BEHIND_READ(&chain->house, operation, operation, &chain->arena)->status.value == EVD_OPERATION_SUCCEEDED;
+}
+
+bool chain_try(struct chain *chain, const struct evd_command *command, unsigned who, char *body) {
+    return chain_send(chain, chain_request(chain, command, who, body));
+}
+
+json_t *chain_must(struct chain *chain, const struct evd_command *command, unsigned who, char *body) {
+    if (!chain_try(chain, command, who, body))
+        CHAIN_EXPECT(chain, false, "%s: %s %s", command->name, evd_outcome_entry_of(chain->last.code)->name,
+                     json_dumps(chain->last.body, 0));
+    return chain->last.body;
+}
+
+const char *chain_json_id(struct chain *chain, evd_uuid id) {
+    char text[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(id, text);
+    return evd_uuid_is_nil(id) ? "null" : evd_text_print(&chain->arena, "\"%s\"", text).bytes;
+}
+
+unsigned chain_study_index(struct chain *chain, const char *id) {
+    evd_uuid parsed;
+    ck_assert(evd_uuid_parse(evd_text_from(id), &parsed));
+    unsigned index = 0;
+    while (index < chain->study_count && !evd_uuid_equal(chain->studies[index], parsed))
+        index++;
+    ck_assert_uint_lt(index, chain->study_count);
+    return index;
+}
+
+const struct evd_study *chain_study(struct chain *chain, unsigned study) {
+    return BEHIND_READ(&chain->house, study, chain->studies[study], &chain->arena);
+}
