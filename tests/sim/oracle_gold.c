@@ -18,13 +18,20 @@ static const struct evd_annotation_revision *pinned_choice(struct sim *sim, evd_
     return pin == NULL ? &none : sim_at(sim, SIM_NOW, EVD_IN_ANNOTATION_REVISION, pin->revision);
 }
 
+/* Each publication of the scenario maps the only option, o<version>, to the next. */
+static bool agrees(struct sim *sim, evd_uuid candidate, int64_t form_seq, struct evd_text gold) {
+    if (pinned_choice(sim, candidate)->seq == 0) return gold.size_bytes == 0;
+    char mapped[SIM_TEXT_BYTES];
+    (void)snprintf(mapped, sizeof mapped, "o%lld", (long long)form_seq);
+    return evd_text_equal(gold, evd_text_from(mapped));
+}
+
 static void check_answer(struct sim *sim, const struct evd_gold_snapshot *gold, const json_t *request) {
     const struct evd_annotation_revision *answer = pinned_choice(sim, gold->base.id);
     const json_t *chosen = json_array_get(json_object_get(json_object_get(request, "resolution"), "answers"), 0);
     int origin = gold->inputs.count == 1 ? EVD_ORIGIN_SINGLE_REVIEWER : EVD_ORIGIN_UNANIMOUS;
     for (size_t i = 0; i < gold->inputs.count; i++)
-        if (!evd_text_equal(pinned_choice(sim, gold->inputs.items[i])->value.text, answer->value.text))
-            origin = EVD_ORIGIN_RECONCILED;
+        if (!agrees(sim, gold->inputs.items[i], gold->mapped_seq, answer->value.text)) origin = EVD_ORIGIN_RECONCILED;
     if (answer->seq > 0 && answer->origin.value != origin) sim_fail(sim, "a gold answer has the wrong origin");
     if (chosen == NULL
             ? origin == EVD_ORIGIN_RECONCILED
