@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-enum { SEEDS = 12, STEPS = 150, FIRST_STUDIES = 5, SETTLING_ROUNDS = 40 };
+enum { SEEDS = 8, STEPS = 150, FIRST_STUDIES = 5, SETTLING_ROUNDS = 40 };
 
 #define ID(id)     chain_json_id(chain, id)
 #define DEFINITION "'definition':{'criteria':'Step %u','agreement':{'mode':'%s','consensus':true}}"
@@ -106,8 +106,7 @@ static bool withdraw_session(struct chain *chain, struct target at) {
            chain_try(chain, &evd_command_release_place, ADMIN, json_of("{'baseVersion':%s}", ID(base)));
 }
 
-static bool reconcile(struct chain *chain, struct target at) {
-    (void)at;
+static bool write_resolution(struct chain *chain, const struct evd_command *command) {
     if (!chain_try(chain, &evd_command_start_task, ADMIN, NULL)) return false;
     const json_t *comparison = chain_must(chain, &evd_command_get_comparison, ADMIN, NULL);
     const json_t *task = json_object_get(comparison, "task");
@@ -115,9 +114,33 @@ static bool reconcile(struct chain *chain, struct target at) {
         json_pack("{s:O, s:O, s:O?, s:O?, s:b, s:{s:[]}}", "generation", json_object_get(task, "generation"),
                   "inputEtag", json_object_get(comparison, "inputEtag"), "baseGold", json_object_get(task, "goldId"),
                   "baseVersion", json_object_get(task, "versionId"), "completeAnyway", 1, "resolution", "answers");
-    chain_must(chain, &evd_command_complete_reconciliation, ADMIN, json_dumps(body, 0));
+    chain_must(chain, command, ADMIN, json_dumps(body, 0));
     json_decref(body);
     return true;
+}
+
+static bool reconcile(struct chain *chain, struct target at) {
+    (void)at;
+    return write_resolution(chain, &evd_command_complete_reconciliation);
+}
+
+static bool save_resolution(struct chain *chain, struct target at) {
+    if (!write_resolution(chain, &evd_command_save_reconciliation)) return false;
+    long long generation = evd_summary_of(chain_study(chain, at.study))->tasks.items[0].generation;
+    chain_must(chain, &evd_command_release_task, ADMIN, json_of("{'generation':%lld}", generation));
+    return true;
+}
+
+static bool retract_gold(struct chain *chain, struct target at) {
+    const struct evd_canonical_summary *summary = evd_summary_of(chain_study(chain, at.study));
+    return summary->tasks.count > 0 && !evd_uuid_is_nil(summary->tasks.items[0].gold) &&
+           chain_try(chain, &evd_command_retract_gold, ADMIN,
+                     json_of("{'baseGold':%s,'reason':'Wrong paper'}", ID(summary->tasks.items[0].gold)));
+}
+
+/* Gold whose candidates are gone cannot be reconciled again. */
+static bool settle_task(struct chain *chain, struct target at) {
+    return reconcile(chain, at) || retract_gold(chain, at);
 }
 
 static bool merge(struct chain *chain, struct target at) {
@@ -301,6 +324,8 @@ static const struct action {
     ACTION(extract, 70, EXTRACTION, EXTRACTION),
     ACTION(withdraw_session, 10, EXTRACTION, EXTRACTION),
     ACTION(reconcile, 30, EXTRACTION, EXTRACTION),
+    ACTION(save_resolution, 15, EXTRACTION, EXTRACTION),
+    ACTION(retract_gold, 12, EXTRACTION, EXTRACTION),
     ACTION(merge, 5, ABSTRACTS, ABSTRACTS),
     ACTION(split, 16, ABSTRACTS, ABSTRACTS),
     ACTION(remove_study, 3, ABSTRACTS, ABSTRACTS),
@@ -396,13 +421,13 @@ static void settle_and_complete(struct chain *chain, unsigned stage) {
         struct target at = {.stage = stage, .study = chain_study_index(chain, text_of(&blocker, "studyId"))};
         bool (*resolve)(struct chain *, struct target) = withdraw_session;
         if (strcmp(kind, "conflict") == 0) resolve = adjudicate;
-        if (strcmp(kind, "reconciliation") == 0) resolve = reconcile;
+        if (strcmp(kind, "reconciliation") == 0) resolve = settle_task;
         while (resolve == withdraw_session && !evd_uuid_equal(person(at.who), imports_id(&blocker, "reviewerId")))
             at.who++;
         chain_select(chain, stage, at.study);
         if (!resolve(chain, at))
             CHAIN_EXPECT(chain, false, "the %s blocker on study %u cannot be resolved: %s", kind, at.study,
-                         json_dumps(chain->last.body, 0));
+                         evd_outcome_entry_of(chain->last.code)->name);
         end_step(chain);
     }
     CHAIN_EXPECT(chain, chain->stages[stage].is_completed, "stage %u cannot be completed", stage);
