@@ -58,10 +58,11 @@ enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid fo
 bool evd_task_blocks_completion(const struct evd_study *study, evd_uuid form) {
     const struct evd_gold_task *task = evd_task_find(study, form);
     if (task->queries.count > 0 || task->review != NULL) return true;
-    bool begun = task->claim != NULL || task->assignment != NULL || !evd_uuid_is_nil(task->saved) ||
-                 !evd_uuid_is_nil(task->gold);
     enum evd_task_state state = evd_task_state_of(study, form);
-    return begun ? state != EVD_TASK_RECONCILED : state == EVD_TASK_OPEN && sessions_of(study, form)->qualifying > 1;
+    if (task->claim != NULL || task->assignment != NULL || !evd_uuid_is_nil(task->gold))
+        return state != EVD_TASK_RECONCILED;
+    /* A saved resolution without its candidates can be neither finished nor discarded. */
+    return state == EVD_TASK_OPEN && (!evd_uuid_is_nil(task->saved) || sessions_of(study, form)->qualifying > 1);
 }
 
 const struct evd_summary_member *evd_task_reviewer(const struct evd_study *study, evd_uuid form, evd_uuid person) {

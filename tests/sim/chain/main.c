@@ -434,26 +434,54 @@ static void settle_and_complete(struct chain *chain, unsigned stage) {
     end_step(chain);
 }
 
+static void open_chain(struct chain *chain, unsigned seed) {
+    *chain = (struct chain){.seed = seed, .random = seed, .action = "setting up"};
+    evd_arena_init(&chain->arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    house_open(&chain->house, 0);
+    set_up(chain);
+    end_step(chain);
+}
+
+static void complete_and_close(struct chain *chain) {
+    for (unsigned stage = 0; stage < STAGES; stage++) {
+        chain_select(chain, stage, 0);
+        (void)reopen_stage(chain, (struct target){.stage = stage});
+        settle_and_complete(chain, stage);
+    }
+    chain->ids.stage = chain->external_stage;
+    if (!evd_uuid_is_nil(chain->ids.stage)) chain_must(chain, &evd_command_complete_stage, ADMIN, json_of("{}"));
+    imports_expect_sound(&(struct imports){.house = &chain->house});
+    reply_done(&chain->last);
+    house_close(&chain->house);
+    evd_arena_done(&chain->arena);
+}
+
 static void run_seed(unsigned seed, unsigned succeeded[ACTIONS]) {
-    struct chain chain = {.seed = seed, .random = seed, .action = "setting up"};
-    evd_arena_init(&chain.arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    house_open(&chain.house, 0);
-    set_up(&chain);
-    end_step(&chain);
+    struct chain chain;
+    open_chain(&chain, seed);
     while (chain.step <= STEPS)
         succeeded[take_step(&chain)]++;
-    for (unsigned stage = 0; stage < STAGES; stage++) {
-        chain_select(&chain, stage, 0);
-        (void)reopen_stage(&chain, (struct target){.stage = stage});
-        settle_and_complete(&chain, stage);
-    }
-    chain.ids.stage = chain.external_stage;
-    if (!evd_uuid_is_nil(chain.ids.stage)) chain_must(&chain, &evd_command_complete_stage, ADMIN, json_of("{}"));
-    imports_expect_sound(&(struct imports){.house = &chain.house});
-    reply_done(&chain.last);
-    house_close(&chain.house);
-    evd_arena_done(&chain.arena);
+    complete_and_close(&chain);
 }
+
+START_TEST(a_saved_resolution_blocks_completion_only_while_it_has_candidates) {
+    struct chain chain;
+    open_chain(&chain, 0);
+    for (unsigned stage = 0; stage < PROFILES; stage++) {
+        chain_select(&chain, stage, 0);
+        for (unsigned who = 1; who <= (chain.stages[stage].mode == SINGLE ? 1U : 2U); who++)
+            ck_assert(decide(&chain, (struct target){.stage = stage, .who = who}, "include"));
+    }
+    const struct target at = {.stage = EXTRACTION, .who = 1};
+    chain_select(&chain, EXTRACTION, 0);
+    while (chain_expected(&chain).ready == 0)
+        ck_assert(extract(&chain, at));
+    ck_assert(save_resolution(&chain, at));
+    ck_assert(!complete_stage(&chain, at));
+    ck_assert(withdraw_session(&chain, at));
+    complete_and_close(&chain);
+}
+END_TEST
 
 START_TEST(every_reader_agrees_about_every_study_and_every_stage_can_be_completed) {
     unsigned succeeded[ACTIONS] = {0};
@@ -469,4 +497,5 @@ START_TEST(every_reader_agrees_about_every_study_and_every_stage_can_be_complete
 }
 END_TEST
 
-EVD_TEST_MAIN("chain", every_reader_agrees_about_every_study_and_every_stage_can_be_completed)
+EVD_TEST_MAIN("chain", a_saved_resolution_blocks_completion_only_while_it_has_candidates,
+              every_reader_agrees_about_every_study_and_every_stage_can_be_completed)
