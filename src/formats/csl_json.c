@@ -13,7 +13,7 @@ enum { ITEM_ARENA_BYTES = 64 * EVD_MIB, MAX_DEPTH = 3, NAME_BYTES = 96 };
 static const char spaces[] = " \t\r\n";
 
 struct csl_parser {
-    struct evd_arena item;
+    struct evd_arena *item;
     struct evd_buffer value;
     int64_t number;
     bool in_array, is_wrapped;
@@ -155,8 +155,8 @@ static bool next_item(struct evd_references *references, struct evd_reference_ro
     if (size == 0)
         return fail(references,
                     text.size_bytes > EVD_TABLE_RECORD_BYTES ? "an item is larger than 4 MiB" : "the file is cut off");
-    evd_arena_reset(&parser->item);
-    const json_t *item = evd_json_load(head(text, size), &parser->item, &error, &no_memory);
+    evd_arena_reset(parser->item);
+    const json_t *item = evd_json_load(head(text, size), parser->item, &error, &no_memory);
     if (no_memory) return fail(references, "an item needs more than 64 MiB of memory");
     if (item == NULL)
         return fail(references, evd_text_is_utf8(evd_text_from(error.text)) ? error.text : "invalid syntax");
@@ -169,15 +169,10 @@ static bool next_item(struct evd_references *references, struct evd_reference_ro
     return true;
 }
 
-static void release_item(void *context) {
-    evd_arena_done(context);
-}
-
 void evd_csl_json_open(struct evd_references *references) {
     struct evd_arena *arena = references->source->arena;
     struct csl_parser *parser = references->parser = EVD_NEW(arena, struct csl_parser);
-    evd_arena_init(&parser->item, ITEM_ARENA_BYTES);
-    evd_arena_defer(arena, release_item, &parser->item);
+    parser->item = evd_json_arena_new(arena, ITEM_ARENA_BYTES);
     evd_buffer_init(&parser->value, arena, 0);
     references->format = "csl-json";
     references->next = next_item;

@@ -49,3 +49,14 @@ const struct json_t *evd_json_load(struct evd_text text, struct evd_arena *arena
     *ret_no_memory = ran_out;
     return json;
 }
+
+static void release_arena(void *arena) {
+    evd_arena_done(arena);
+}
+
+struct evd_arena *evd_json_arena_new(struct evd_arena *owner, size_t cap_bytes) {
+    struct evd_arena *arena = EVD_NEW(owner, struct evd_arena);
+    evd_arena_init(arena, cap_bytes);
+    evd_arena_defer(owner, release_arena, arena);
+    return arena;
+}

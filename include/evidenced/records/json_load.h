@@ -21,6 +21,9 @@ struct json_error_t;
 const struct json_t *evd_json_load(struct evd_text text, struct evd_arena *arena, struct json_error_t *ret_error,
                                    bool *ret_no_memory);
 
+/** An arena for parsing one text after another, with a cap of its own. `owner` releases it. */
+struct evd_arena *evd_json_arena_new(struct evd_arena *owner, size_t cap_bytes);
+
 /** For tests: called before each of the parser's allocations, which fails on false. NULL: none. Not during a parse. */
 void evd_json_intercept(bool (*may_allocate)(void));
 
