@@ -13,9 +13,9 @@ static const struct {
     unsigned who, store_calls;
     const char *body;
 } script[] = {
-    {&evd_command_list_tasks, 3, 4, NULL},
+    {&evd_command_list_tasks, 3, 7, NULL},
     {&evd_command_assign_task, 0, 13, "{'assigneeId':$person,'expiresInMinutes':100}"},
-    {&evd_command_list_own_tasks, 3, 4, NULL},
+    {&evd_command_list_own_tasks, 3, 7, NULL},
     {&evd_command_next_task, 3, 11, NULL},
     {&evd_command_release_task, 0, 13, "{'generation':$generation}"},
     {&evd_command_start_task, 3, 12, "{}"},
@@ -26,11 +26,13 @@ static const struct {
     {&evd_command_request_review, 3, 18, "{'generation':$generation,'candidate':'A'}"},
     {&evd_command_save_reconciliation, 3, 18, SAVE},
     {&evd_command_complete_reconciliation, 3, 25, SAVE},
-    {&evd_command_get_gold, 1, 5, NULL},
+    {&evd_command_get_gold, 1, 7, NULL},
     {&evd_command_raise_query, 1, 14, "{'revision':$revision,'message':'Why?'}"},
-    {&evd_command_list_queries, 3, 4, NULL},
+    {&evd_command_list_queries, 3, 8, NULL},
     {&evd_command_claim_query, 3, 13, "{}"},
     {&evd_command_resolve_query, 3, 16, "{'generation':1,'accept':false,'reply':'No.'}"},
+    {&evd_command_retract_gold, 3, 16, "{'baseGold':$goldId,'reason':'Wrong paper.'}"},
+    {&evd_command_set_form_consensus, 0, 5, "{'consensus':true}"},
     {&evd_command_approve_unanimous, 0, 7, "{}"},
 };
 

@@ -44,10 +44,10 @@ export function choose(
 /** Takes a candidate's instance out of the row: by undoing the pairs that put it there, if there are any. */
 export function separate(resolution: Resolution, row: Row, candidate: string): Resolution {
   const instance = elementOf(row)!;
-  const { pairs = [], unpaired = [] } = resolution;
+  const pairs = resolution.pairs ?? [];
   if (pairs.some(({ sameAs }) => sameAs === instance))
     return { ...resolution, pairs: pairs.filter(({ sameAs }) => sameAs !== instance) };
-  return { ...resolution, unpaired: [...unpaired, { instance, candidate }] };
+  return { ...resolution, unpaired: [...(resolution.unpaired ?? []), { instance, candidate }] };
 }
 
 /** What to publish: everything that the choices have made inapplicable is withdrawn. */
