@@ -163,8 +163,10 @@ const struct evd_ctl_verb evd_ctl_verb_export_references = {
                                                              .run = (table)}
 
 TABLE_VERB(decisions, DECISIONS_CSV, EVD_CTL_TAKES(NAMES), "Export screening votes and adjudications, with reasons.");
-TABLE_VERB(outcomes, OUTCOMES_CSV, 0, "Export screening outcomes, one row for each study and profile.");
-TABLE_VERB(screening, SCREENING_CSV, 0, "Export screening outcomes, one row for each study.");
+TABLE_VERB(outcomes, OUTCOMES_CSV, EVD_CTL_TAKES(FORMAT_VERSION),
+           "Export screening outcomes, one row for each study and profile.");
+TABLE_VERB(screening, SCREENING_CSV, EVD_CTL_TAKES(FORMAT_VERSION),
+           "Export screening outcomes, one row for each study.");
 TABLE_VERB(studies, STUDIES_CSV, 0, "Export each study's status: active, merged or removed.");
 
 static enum evd_ctl_exit review(struct evd_ctl *ctl) {

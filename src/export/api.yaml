@@ -3,8 +3,8 @@ queries:
     Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
   formatVersion: |
-    1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-    `gold/state`. The default is 2.
+    1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+    the stage, and there is no `gold/state`. The default is 2.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
 
@@ -42,13 +42,14 @@ operations:
     tag: Exports
     summary: Export screening outcomes
     description: |
-      One row for each study and profile with a vote that counts.
+      One row for each study and profile with a current vote. `result` is empty if the study is in no stage of the profile.
     response: "study/id,result,reasons\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Excluded,population\r\n"
   ExportScreening:
     tag: Exports
     summary: Export screening outcomes, one row per study
     description: |
-      Each published profile has columns for its result and reasons. They are empty for a study without votes.
+      Each published profile has columns for its result and reasons. They are empty for a study without votes, or
+      in no stage of the profile.
     response: "study/id,Abstracts/result\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Included\r\n"
   ExportAnswersLong:
     tag: Exports
@@ -62,7 +63,8 @@ operations:
     description: |
       Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
       followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
-      column; other columns have a `/` in their names. See `docs/guide/exports.md`.
+      column; other columns have a `/` in their names. Studies that are in no stage of the form are left out.
+      See `docs/guide/exports.md`.
 
       If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
       same bytes.

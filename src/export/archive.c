@@ -111,6 +111,12 @@ static const struct data_set form_sets[] = {
     {"gold-series.csv", &evd_source_series, "versioned", true},
 };
 
+/* The sessions that a form's answers leave out. Format version 1 leaves none out. */
+static const struct data_set dormant_sets[] = {
+    {"dormant.csv", &evd_source_answers, "versioned", false},
+    {"dormant-long.csv", &evd_source_answers_long, "versioned", false},
+};
+
 static const struct data_set project_sets[] = {
     {"studies.csv", &evd_source_studies, "versioned", false},
     {"decisions.csv", &evd_source_decisions, "versioned", false},
@@ -124,7 +130,11 @@ static const struct data_set project_sets[] = {
     {"manifest.json", &manifest_source, "currentOnly", false},
 };
 
-enum { FORM_SETS = sizeof form_sets / sizeof *form_sets, PROJECT_SETS = sizeof project_sets / sizeof *project_sets };
+enum {
+    FORM_SETS = sizeof form_sets / sizeof *form_sets,
+    DORMANT_SETS = sizeof dormant_sets / sizeof *dormant_sets,
+    PROJECT_SETS = sizeof project_sets / sizeof *project_sets
+};
 
 struct plan {
     const struct evd_project *project;
@@ -155,7 +165,7 @@ static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, 
     struct evd_export_archive *archive = stream->archive = EVD_NEW(arena, struct evd_export_archive);
     struct evd_archive_definition *forms = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->form_count);
     struct evd_archive_definition *profiles = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->profile_count);
-    size_t count = plan->form_count * FORM_SETS + PROJECT_SETS;
+    size_t count = plan->form_count * (FORM_SETS + DORMANT_SETS) + PROJECT_SETS;
     (void)out;
     archive->zip = evd_zip_new(arena);
     archive->parts = EVD_NEW_ARRAY(arena, struct evd_export_part, count);
@@ -174,6 +184,11 @@ static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, 
         for (size_t at = 0; at < FORM_SETS; at++)
             add_file(archive, &form_sets[at], forms[i].id,
                      evd_text_print(arena, "forms/%s/%s", id, form_sets[at].name));
+        for (size_t at = 0; at < DORMANT_SETS && !evd_export_is_format_1(call); at++) {
+            add_file(archive, &dormant_sets[at], forms[i].id,
+                     evd_text_print(arena, "forms/%s/%s", id, dormant_sets[at].name));
+            archive->parts[archive->count - 1].is_dormant = true;
+        }
     }
     for (size_t at = 0; at < PROJECT_SETS; at++)
         add_file(archive, &project_sets[at], evd_uuid_nil(), evd_text_from(project_sets[at].name));

@@ -31,7 +31,7 @@ struct evd_study_batch evd_study_batch_read(struct evd_call *call, struct evd_st
 struct evd_cut_search {
     struct evd_study_cursor after;
     evd_stamp largest;
-    bool covers_stages; /* their settings decide which gold is exported */
+    bool covers_stages; /* their settings decide the studies' positions */
 };
 
 /** Malformed if `asOf` is not a time. */

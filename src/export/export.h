@@ -23,7 +23,7 @@ struct evd_export_entry {
     struct evd_pins pins;
     const struct evd_annotation_revision **revisions; /* by pin */
     struct evd_dataset_session answers;
-    bool left_out; /* its study was removed, a merge superseded it, or it is gold that does not count */
+    bool left_out; /* its study was removed, a merge superseded it, or it belongs in another file or none */
     const struct evd_gold_snapshot *gold;
     struct evd_name gold_state; /* none in format version 1 */
     int64_t *tally;             /* which of the part's gold counts it adds to; NULL: none */
@@ -48,6 +48,7 @@ struct evd_export {
 /* One run. */
 struct evd_export_page {
     const struct evd_workflow *blinding;    /* see evd_blinding_read */
+    const struct evd_workflow *workflow;    /* at the cut; read when first needed */
     const struct evd_form *form;            /* the first run's only */
     const struct evd_form_version *version; /* of a run that reads columns */
     const struct evd_form_session *const *heads;

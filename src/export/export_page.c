@@ -91,6 +91,14 @@ static bool is_blinded(struct evd_call *call, struct evd_export_page *page, cons
     return !evd_view_sees_form_work(call, page->blinding, entry->study, entry->version->form);
 }
 
+static bool is_dormant(struct evd_call *call, struct evd_export_page *page, const struct evd_export_entry *entry) {
+    if (evd_export_is_format_1(call)) return false;
+    if (page->workflow == NULL) page->workflow = evd_workflow_at(call, call->cut.stamp);
+    struct evd_position_facts facts = evd_position_facts_at(call, page->workflow, entry->study, call->cut.stamp);
+    return !evd_position_counts(
+        evd_position_for_form(page->workflow, entry->version->form, &facts, evd_call_arena(call)));
+}
+
 static void scan_heads(struct evd_call *call, const struct evd_export *export, struct evd_export_page *page) {
     struct evd_value after[] = {{.kind = EVD_VALUE_UUID, .uuid = export->after_study},
                                 {.kind = EVD_VALUE_UUID, .uuid = export->after_form}};
@@ -131,7 +139,8 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
                         entry->version->pin_count > EVD_LIMIT_PINS;
         if (page->corrupt) return;
         if (!export->part->is_gold)
-            entry->left_out = !follow_merges(call, export, entry) || is_blinded(call, page, entry);
+            entry->left_out = !follow_merges(call, export, entry) || is_blinded(call, page, entry) ||
+                              is_dormant(call, page, entry) != export->part->is_dormant;
         if (entry->left_out) continue;
         pins += entry->version->pin_count;
         if (i == 0 || pins <= EVD_LIMIT_EXPORT_PINS) continue;

@@ -18,6 +18,7 @@ struct evd_study_screening {
     struct cited_decision *decisions; /* the votes that count, then the adjudication that applies */
     size_t count;                     /* 0: not screened */
     bool is_blinded;                  /* the caller sees only their own vote */
+    bool is_dormant;                  /* the study is in no stage of the profile, so it has no result */
     evd_uuid viewer;
 };
 
@@ -49,6 +50,17 @@ static size_t read_outcomes(struct evd_call *call, const struct evd_study_export
         total += screening->count;
     }
     return total;
+}
+
+static void mark_dormant(struct evd_call *call, const struct evd_study_export_page *page) {
+    const struct evd_workflow *workflow = evd_workflow_at(call, call->cut.stamp);
+    for (const struct evd_study_entry *entry = page->entries; entry < page->entries + page->count; entry++) {
+        if (!entry->is_exported) continue;
+        struct evd_position_facts facts = evd_position_facts_at(call, workflow, entry->study, call->cut.stamp);
+        for (size_t i = 0; i < page->profile_count; i++)
+            entry->screenings[i].is_dormant = !evd_position_counts(
+                evd_position_for_profile(workflow, page->profiles[i]->base.id, &facts, evd_call_arena(call)));
+    }
 }
 
 static void want_decisions(struct evd_call *call, const struct evd_study_screening *screening) {
@@ -91,6 +103,12 @@ static void read_page(struct evd_call *call, const struct evd_export_part *part,
             page->is_corrupt |= all[i].decisions[at].version == NULL;
 }
 
+static void read_results(struct evd_call *call, const struct evd_export_part *part,
+                         struct evd_study_export_page *page) {
+    read_page(call, part, page);
+    if (!evd_export_is_format_1(call)) mark_dormant(call, page);
+}
+
 /* As worded in the version under which the decision was made. */
 static struct evd_text reason_label(const struct cited_decision *cited) {
     const struct evd_profile_definition *definition = cited->version->definition;
@@ -115,7 +133,8 @@ static void write_result(struct evd_sheet_writer *writer, const struct evd_study
     struct evd_texts labels = {EVD_NEW_ARRAY(arena, struct evd_text, screening->count), 0};
     const struct evd_screening_outcome *outcome = screening->outcome;
     size_t count = 0;
-    if (screening->count > 0 && outcome->final.value == EVD_SCREENING_EXCLUDED)
+    bool has_result = screening->count > 0 && !screening->is_dormant;
+    if (has_result && outcome->final.value == EVD_SCREENING_EXCLUDED)
         for (size_t i = evd_uuid_is_nil(outcome->adjudication) ? 0 : screening->count - 1; i < screening->count; i++)
             if (screening->decisions[i].decision->reason.size_bytes > 0) cited[count++] = screening->decisions[i];
     qsort(cited, count, sizeof *cited, compare_reasons);
@@ -124,8 +143,7 @@ static void write_result(struct evd_sheet_writer *writer, const struct evd_study
         ids.items[ids.count++] = cited[i].decision->reason;
         labels.items[labels.count++] = reason_label(&cited[i]);
     }
-    evd_sheet_text(writer,
-                   screening->count == 0 ? EVD_TEXT("") : evd_name_text(&evd_names_screening_result, outcome->final));
+    evd_sheet_text(writer, has_result ? evd_name_text(&evd_names_screening_result, outcome->final) : EVD_TEXT(""));
     evd_sheet_list(writer, ids);
     evd_sheet_list(writer, labels);
 }
@@ -235,5 +253,5 @@ static size_t wide_row(struct evd_study_export_page *page, const struct evd_stud
 }
 
 EVD_STUDY_SOURCE(decisions, .read = read_page, .header = decisions_header, .rows = decision_rows);
-EVD_STUDY_SOURCE(outcomes, .read = read_page, .header = outcomes_header, .rows = outcome_rows);
-EVD_STUDY_SOURCE(screening, .read = read_page, .header = wide_header, .rows = wide_row);
+EVD_STUDY_SOURCE(outcomes, .read = read_results, .header = outcomes_header, .rows = outcome_rows);
+EVD_STUDY_SOURCE(screening, .read = read_results, .header = wide_header, .rows = wide_row);
