@@ -23903,7 +23903,8 @@ paths:
       description: |-
         Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
         followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
-        column; other columns have a `/` in their names. See `docs/guide/exports.md`.
+        column; other columns have a `/` in their names. Studies that are in no stage of the form are left out.
+        See `docs/guide/exports.md`.
 
         If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
         same bytes.
@@ -23947,8 +23948,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24073,8 +24074,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24221,8 +24222,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24356,8 +24357,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24507,8 +24508,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24632,8 +24633,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -25071,8 +25072,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -25388,7 +25389,7 @@ paths:
         - Exports
       summary: Export screening outcomes
       description: |-
-        One row for each study and profile with a vote that counts.
+        One row for each study and profile with a current vote. `result` is empty if the study is in no stage of the profile.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -25413,6 +25414,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -25498,7 +25508,8 @@ paths:
         - Exports
       summary: Export screening outcomes, one row per study
       description: |-
-        Each published profile has columns for its result and reasons. They are empty for a study without votes.
+        Each published profile has columns for its result and reasons. They are empty for a study without votes, or
+        in no stage of the profile.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -25523,6 +25534,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -25637,8 +25657,8 @@ paths:
         - name: formatVersion
           in: query
           description: |-
-            1 gives gold with the rows and columns of release 0.2.0: studies that have left the review stay in, and there is no
-            `gold/state`. The default is 2.
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state`. The default is 2.
           schema:
             type: integer
             minimum: 1

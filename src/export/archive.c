@@ -6,11 +6,13 @@
 #include "export/export.h"
 #include "export/zip.h"
 
+enum { GOLD = 1, DORMANT = 2, SINCE_FORMAT_2 = 4 };
+
 struct data_set {
     const char *name;
     const struct evd_export_source *source;
     const char *data_class;
-    bool is_gold;
+    unsigned flags;
 };
 
 struct evd_export_archive {
@@ -102,39 +104,32 @@ static const struct evd_export_source manifest_source = {.read = manifest_read, 
 /* The list of files. */
 
 static const struct data_set form_sets[] = {
-    {"columns.csv", &evd_source_columns, "versioned", false},
-    {"answers.csv", &evd_source_answers, "versioned", false},
-    {"answers-long.csv", &evd_source_answers_long, "versioned", false},
-    {"series.csv", &evd_source_series, "versioned", false},
-    {"gold.csv", &evd_source_answers, "versioned", true},
-    {"gold-long.csv", &evd_source_answers_long, "versioned", true},
-    {"gold-series.csv", &evd_source_series, "versioned", true},
-};
-
-/* The sessions that a form's answers leave out. Format version 1 leaves none out. */
-static const struct data_set dormant_sets[] = {
-    {"dormant.csv", &evd_source_answers, "versioned", false},
-    {"dormant-long.csv", &evd_source_answers_long, "versioned", false},
+    {"columns.csv", &evd_source_columns, "versioned", 0},
+    {"answers.csv", &evd_source_answers, "versioned", 0},
+    {"answers-long.csv", &evd_source_answers_long, "versioned", 0},
+    {"series.csv", &evd_source_series, "versioned", 0},
+    {"gold.csv", &evd_source_answers, "versioned", GOLD},
+    {"gold-long.csv", &evd_source_answers_long, "versioned", GOLD},
+    {"gold-series.csv", &evd_source_series, "versioned", GOLD},
+    {"dormant.csv", &evd_source_answers, "versioned", DORMANT | SINCE_FORMAT_2},
+    {"dormant-long.csv", &evd_source_answers_long, "versioned", DORMANT | SINCE_FORMAT_2},
 };
 
 static const struct data_set project_sets[] = {
-    {"studies.csv", &evd_source_studies, "versioned", false},
-    {"decisions.csv", &evd_source_decisions, "versioned", false},
-    {"outcomes.csv", &evd_source_outcomes, "versioned", false},
-    {"screening.csv", &evd_source_screening, "versioned", false},
-    {"references.csv", &evd_source_references, "currentOnly", false},
-    {"sources.csv", &evd_source_import_sources, "currentOnly", false},
-    {"retrieval.csv", &evd_source_retrieval, "currentOnly", false},
-    {"external-steps.csv", &evd_source_external_steps, "currentOnly", false},
-    {"people.csv", &people_source, "currentOnly", false},
-    {"manifest.json", &manifest_source, "currentOnly", false},
+    {"studies.csv", &evd_source_studies, "versioned", 0},
+    {"decisions.csv", &evd_source_decisions, "versioned", 0},
+    {"adjudications.csv", &evd_source_adjudications, "versioned", SINCE_FORMAT_2},
+    {"outcomes.csv", &evd_source_outcomes, "versioned", 0},
+    {"screening.csv", &evd_source_screening, "versioned", 0},
+    {"references.csv", &evd_source_references, "currentOnly", 0},
+    {"sources.csv", &evd_source_import_sources, "currentOnly", SINCE_FORMAT_2},
+    {"retrieval.csv", &evd_source_retrieval, "currentOnly", SINCE_FORMAT_2},
+    {"external-steps.csv", &evd_source_external_steps, "currentOnly", SINCE_FORMAT_2},
+    {"people.csv", &people_source, "currentOnly", 0},
+    {"manifest.json", &manifest_source, "currentOnly", 0},
 };
 
-enum {
-    FORM_SETS = sizeof form_sets / sizeof *form_sets,
-    DORMANT_SETS = sizeof dormant_sets / sizeof *dormant_sets,
-    PROJECT_SETS = sizeof project_sets / sizeof *project_sets
-};
+enum { FORM_SETS = sizeof form_sets / sizeof *form_sets, PROJECT_SETS = sizeof project_sets / sizeof *project_sets };
 
 struct plan {
     const struct evd_project *project;
@@ -151,10 +146,13 @@ static void plan_read(struct evd_call *call, const struct evd_export_stream *str
     EVD_WANT(call, PROJECT, call->ids.project, &plan->project);
 }
 
-static void add_file(struct evd_export_archive *archive, const struct data_set *set, evd_uuid form,
-                     struct evd_text name) {
-    archive->parts[archive->count] =
-        (struct evd_export_part){.source = set->source, .form = form, .is_gold = set->is_gold};
+static void add_file(const struct evd_call *call, struct evd_export_archive *archive, const struct data_set *set,
+                     evd_uuid form, struct evd_text name) {
+    if ((set->flags & SINCE_FORMAT_2) != 0 && evd_export_is_format_1(call)) return;
+    archive->parts[archive->count] = (struct evd_export_part){.source = set->source,
+                                                              .form = form,
+                                                              .is_gold = (set->flags & GOLD) != 0,
+                                                              .is_dormant = (set->flags & DORMANT) != 0};
     archive->files[archive->count++] =
         (struct evd_archive_file){.name = name, .data_class = evd_text_from(set->data_class)};
 }
@@ -165,7 +163,7 @@ static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, 
     struct evd_export_archive *archive = stream->archive = EVD_NEW(arena, struct evd_export_archive);
     struct evd_archive_definition *forms = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->form_count);
     struct evd_archive_definition *profiles = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->profile_count);
-    size_t count = plan->form_count * (FORM_SETS + DORMANT_SETS) + PROJECT_SETS;
+    size_t count = plan->form_count * FORM_SETS + PROJECT_SETS;
     (void)out;
     archive->zip = evd_zip_new(arena);
     archive->parts = EVD_NEW_ARRAY(arena, struct evd_export_part, count);
@@ -182,16 +180,11 @@ static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, 
                                                    .name = evd_text_copy(arena, plan->forms[i]->name)};
         evd_uuid_format(forms[i].id, id);
         for (size_t at = 0; at < FORM_SETS; at++)
-            add_file(archive, &form_sets[at], forms[i].id,
+            add_file(call, archive, &form_sets[at], forms[i].id,
                      evd_text_print(arena, "forms/%s/%s", id, form_sets[at].name));
-        for (size_t at = 0; at < DORMANT_SETS && !evd_export_is_format_1(call); at++) {
-            add_file(archive, &dormant_sets[at], forms[i].id,
-                     evd_text_print(arena, "forms/%s/%s", id, dormant_sets[at].name));
-            archive->parts[archive->count - 1].is_dormant = true;
-        }
     }
     for (size_t at = 0; at < PROJECT_SETS; at++)
-        add_file(archive, &project_sets[at], evd_uuid_nil(), evd_text_from(project_sets[at].name));
+        add_file(call, archive, &project_sets[at], evd_uuid_nil(), evd_text_from(project_sets[at].name));
     return false;
 }
 

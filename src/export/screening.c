@@ -197,6 +197,28 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
     return rows;
 }
 
+static void adjudications_header(struct evd_study_export_page *page) {
+    key_header(page);
+    evd_sheet_header(&page->writer, "adjudicationId,origin,overruleReason");
+}
+
+static size_t adjudication_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    size_t rows = 0;
+    for (size_t i = 0; i < page->profile_count; i++) {
+        const struct evd_study_screening *screening = &entry->screenings[i];
+        if (screening->count == 0 || screening->is_blinded || evd_uuid_is_nil(screening->outcome->adjudication))
+            continue;
+        const struct evd_decision *decision = screening->decisions[screening->count - 1].decision;
+        key_cells(page, entry->study, page->profiles[i], decision->profile_seq);
+        evd_sheet_id(&page->writer, decision->base.id);
+        evd_sheet_text(&page->writer, evd_name_text(&evd_names_adjudication_origin, decision->origin));
+        evd_sheet_text(&page->writer, decision->overrule_reason);
+        evd_sheet_end_row(&page->writer);
+        rows++;
+    }
+    return rows;
+}
+
 static void outcomes_header(struct evd_study_export_page *page) {
     key_header(page);
     evd_sheet_header(&page->writer, "result,reasons,reasonLabels,resultOfVotes,includes,excludes,adjudicationId");
@@ -253,5 +275,6 @@ static size_t wide_row(struct evd_study_export_page *page, const struct evd_stud
 }
 
 EVD_STUDY_SOURCE(decisions, .read = read_page, .header = decisions_header, .rows = decision_rows);
+EVD_STUDY_SOURCE(adjudications, .read = read_page, .header = adjudications_header, .rows = adjudication_rows);
 EVD_STUDY_SOURCE(outcomes, .read = read_results, .header = outcomes_header, .rows = outcome_rows);
 EVD_STUDY_SOURCE(screening, .read = read_results, .header = wide_header, .rows = wide_row);

@@ -53,7 +53,8 @@ extern const struct evd_export_source evd_source_answers, evd_source_answers_lon
     evd_source_series, evd_source_columns, evd_source_form_manifest, evd_source_references, evd_source_references_ris,
     evd_source_studies, evd_source_decisions, evd_source_outcomes, evd_source_screening, evd_source_archive;
 
-extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval;
+extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval,
+    evd_source_adjudications;
 
 /** The hooks of every export. */
 void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source);

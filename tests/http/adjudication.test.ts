@@ -1,6 +1,7 @@
 // Getting a study to a result: ties, consensus, withdrawals, overrules and exclusion reasons.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { archive } from './support/archive.js';
 import { newKey, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow } from './support/flow.js';
@@ -52,6 +53,7 @@ test('two people settle a conflict by consensus, and agreement still sees it', a
   await body(screening.adjudicate(ben, await state(), 'include'));
   const { outcome, adjudication } = await state();
   assert.deepEqual([outcome?.finalResult, adjudication?.origin, await agreement()], ['Included', 'consensus', '0.00']);
+  assert.deepEqual((await archive(review)).cells('adjudications.csv', 'origin', 'overruleReason'), ['consensus|']);
 
   await body(screening.withdraw(ben, study, vote.decisionId));
   assert.equal((await screening.adjudicate(ben, await state(), 'include')).problem.outcome, 'ValidationFailed');
@@ -96,6 +98,7 @@ test('an administrator overrules voters who have left, and a changed vote cannot
   const { decisionId } = await body(screening.adjudicate(admin, await state(), 'exclude', overrule));
   const { outcome, adjudication } = await state();
   assert.deepEqual([outcome?.candidateResult, outcome?.finalResult, adjudication?.origin], ['Included', 'Excluded', 'overrule']);
+  assert.deepEqual((await archive(review)).cells('adjudications.csv', 'adjudicationId', 'origin', 'overruleReason'), [`${decisionId}|overrule|Not randomised`]);
   await expectFlow(review, { records_excluded: 1, new_studies: 0 });
   assert.equal((await screening.adjudicate(reconciler, await state(), 'include', { baseDecision: decisionId })).problem.outcome, 'ValidationFailed');
 

@@ -63,7 +63,7 @@ test('answers leave out a study that left the review, and review.zip keeps them 
     const of = (from: typeof zip, name: string) => from.cells(name + suffix, 'study/id', 'reviewer/id', column);
     assert.deepEqual([...of(zip, 'answers'), ...of(zip, 'dormant')].sort(), of(released, 'answers'));
   }
-  assert.deepEqual(Object.keys(released.versioned).filter(name => name.includes('dormant')), []);
+  assert.deepEqual(Object.keys(released.versioned).filter(name => /dormant|adjudications/.test(name)), []);
 
   await made.vote(1, 'include');
   assert.equal(await titles(), '0011');
