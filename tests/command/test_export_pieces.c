@@ -267,7 +267,7 @@ static void expect_calls(const char *answers, const char *expected) {
     struct streamed streamed = export(&evd_command_export_answers_csv, PAGE);
     evd_store_observe(house.store, NULL, NULL);
     static const char cut[] =
-        "get membership 1\nscan study 7\nscan form 2\nscan profile 0\nget service 1\nswap service 1\n";
+        "get membership 1\nscan study 7\nscan form 2\nscan profile 0\nscan stage 3\nget service 1\nswap service 1\n";
     ck_assert_msg(strncmp(seen.calls, cut, strlen(cut)) == 0, "%s", seen.calls);
     ck_assert_str_eq(seen.calls + strlen(cut), expected);
     streamed_done(&streamed);
@@ -283,6 +283,8 @@ START_TEST(the_store_calls_of_a_page_are_these_however_many_answers_there_are) {
                                                           "scan formSession 5\n"
                                                           "get study 5\n"
                                                           "get formSessionVersion 5\n"
+                                                          "scan stage 3\n"
+                                                          "get settingsVersion 3\n"
                                                           "get pinMap 5\n"
                                                           "get annotationRevision 5\n");
     expect_calls("[{'question':'design','value':'rct'},{'question':'n','value':1},{'question':'dose','value':'1'},"
@@ -294,6 +296,8 @@ START_TEST(the_store_calls_of_a_page_are_these_however_many_answers_there_are) {
                  "scan formSession 5\n"
                  "get study 5\n"
                  "get formSessionVersion 5\n"
+                 "scan stage 3\n"
+                 "get settingsVersion 3\n"
                  "get pinMap 5\n"
                  "get annotationRevision 20\n");
 }
