@@ -65,7 +65,11 @@ enum evd_ctl_exit evd_ctl_follow(struct evd_ctl *ctl, enum evd_ctl_path path, co
         show_lists(ctl, result);
     }
     if (strcmp(evd_ctl_member(response.json, "status"), "succeeded") != 0) {
-        evd_ctl_complain(ctl, "Refused: %s.", evd_ctl_member(response.json, "refusal"));
+        const char *refusal = evd_ctl_member(response.json, "refusal");
+        /* An operation stores only the name of its refusal. */
+        evd_ctl_complain(ctl, "Refused: %s.%s", refusal,
+                         strcmp(refusal, "InUse") == 0 ? " It has votes, sessions or drafts, so it cannot be deleted."
+                                                       : "");
         status = EVD_CTL_REFUSED;
     }
     evd_ctl_answer_done(&response);

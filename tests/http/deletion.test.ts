@@ -58,6 +58,7 @@ test('a vote, a draft or a claim keeps its stage, profile and form, which stay u
   await body(screening.decide(ada, review.studies[0]!, 'include'));
   await tab.put({ participants: 7 });
   assert.deepEqual([await remove(review, `stages/${screening.stage}`), await remove(review, `stages/${review.stage}`)], ['InUse', 'InUse']);
+  assert.throws(() => asAdmin(review, `stage delete ${screening.stage}`), /InUse\. It has votes, sessions or drafts/);
   assert.equal((await screening.next(ada)).study, review.studies[1]);
   assert.match(String((await admin.refused('InUse', 'DELETE', screening.path))['detail']), /claim/);
   await operate(review, `stages/${screening.stage}/settings`, { baseVersion: 1, clear: ['profileId'] });
@@ -65,6 +66,15 @@ test('a vote, a draft or a claim keeps its stage, profile and form, which stay u
   assert.deepEqual([await remove(review, `profiles/${screening.profile}`), await remove(review, `forms/${review.form}`)], ['InUse', 'InUse']);
   assert.deepEqual((await body(admin.get(`${path}/fences`))).items, []);
   await verified(review);
+});
+
+test('the last stage of a required profile cannot be deleted', async () => {
+  const review = await Review.ready(daemon, 1), { admin, path } = review, fullText = await Screening.add(review, single);
+  const twin = await body(admin.post(`${path}/stages`, { name: 'Twin', profileId: fullText.profile }));
+  const later = await body(admin.post(`${path}/stages`, { name: 'Later', formId: review.form, requiresInclude: fullText.profile }));
+  assert.equal(await remove(review, `stages/${twin.id}`), 'succeeded');
+  assert.match(String((await admin.refused('InUse', 'DELETE', fullText.path))['detail']), /"Later" requires an inclusion/);
+  assert.deepEqual([await remove(review, `stages/${later.id}`), await remove(review, `stages/${fullText.stage}`)], ['succeeded', 'succeeded']);
 });
 
 test('an archived project is listed as such, and its deletion survives SIGKILL', async () => {

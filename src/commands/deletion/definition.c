@@ -28,7 +28,22 @@ static bool has_entry(struct evd_call *call, enum evd_index_number index, evd_uu
     return count > 0;
 }
 
-static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_stage *stage) {
+/* A stage that requires a profile which only this stage uses, and would lose the chain above it. Or NULL. */
+static const struct evd_stage *dependent_of(const struct evd_workflow *workflow, evd_uuid stage) {
+    const struct evd_stage_rules *own = evd_workflow_stage(workflow, stage);
+    const struct evd_stage *dependent = NULL;
+    if (own == NULL || evd_uuid_is_nil(own->settings->profile)) return NULL;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *other = &workflow->stages[i];
+        if (other == own) continue;
+        if (evd_uuid_equal(other->settings->profile, own->settings->profile)) return NULL;
+        if (evd_uuid_equal(other->settings->requires_include, own->settings->profile)) dependent = other->stage;
+    }
+    return dependent;
+}
+
+static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_workflow *workflow,
+                                       const struct evd_stage *stage) {
     const struct evd_ownership *ownership;
     EVD_WANT(call, OWNERSHIP, stage->base.id, &ownership);
     evd_reader_fetch(call);
@@ -38,7 +53,13 @@ static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_s
     if (has_entry(call, EVD_INDEX_pool_events, stage->base.id))
         return in_use("Studies were opened, granted or released in this stage, and its pool ledger is permanent.");
     if (has_entry(call, EVD_INDEX_change_requests, stage->base.id)) return in_use("This stage has change requests.");
-    return evd_ok();
+    const struct evd_stage *dependent = dependent_of(workflow, stage->base.id);
+    if (dependent == NULL) return evd_ok();
+    return in_use(evd_text_print(evd_call_arena(call),
+                                 "The stage \"" EVD_TEXT_FMT
+                                 "\" requires an inclusion in this one. Change or delete that stage first.",
+                                 EVD_TEXT_ARG(dependent->name))
+                      .bytes);
 }
 
 static struct evd_outcome use_by_stages(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid id) {
@@ -61,7 +82,7 @@ static struct target *target_read(struct evd_call *call, evd_uuid id) {
     target->head = evd_head_read(call, id);
     if (target->head == NULL) return target;
     target->workflow = evd_workflow_read(call);
-    target->use = target->head->stage != NULL ? use_of_stage(call, target->head->stage)
+    target->use = target->head->stage != NULL ? use_of_stage(call, target->workflow, target->head->stage)
                                               : use_by_stages(call, target->workflow, id);
     return target;
 }
