@@ -143,6 +143,21 @@ test('arrivals in a completed stage are counted, and administrators get one noti
   assert.deepEqual([reason, completedStageId], ['stageCompleted', abstracts.stage]);
 });
 
+test('agreement counts only the studies that are in the stage', async () => {
+  const chain = await Chain.ready(daemon, 2, 'dual'), { review, fullText, ada, ben } = chain, { admin, path } = review;
+  const items = async () => [(await body(admin.get(`${path}/profiles/${fullText.profile}/agreement`))).items,
+    (await body(admin.get(`${path}/forms/${review.form}/agreement`))).questions.find((row: Schemas['AgreementView']) => row.question === 'randomised').items];
+  for (const study of review.studies) {
+    await chain.include(study);
+    await body(fullText.decide(ben, study, 'include'));
+    for (const reviewer of [ada, ben]) await chain.extract(reviewer, study, 'complete');
+  }
+  await chain.screen(review.studies[0]!, 'exclude');
+  assert.deepEqual(await items(), [1, 1]);
+  await chain.screen(review.studies[0]!, 'include');
+  assert.deepEqual(await items(), [2, 2]);
+});
+
 test('next tells own unfinished work from work that needs others', async () => {
   const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!;
   const answer = async (reviewer = ada) => { const { reason, ownWorkLeft } = await chain.next(reviewer); return [reason, ownWorkLeft]; };

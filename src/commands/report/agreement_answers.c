@@ -1,10 +1,12 @@
 /* Agreement between the independent answers to each question of a form, aligned as for reconciliation. */
 #include "commands/report/agreement.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/history.h"
+#include "evidenced/workflow/study_update.h"
 #include "evidenced/workflow/tasks.h"
 
 enum { ROWS_PER_PART = 10000, USUAL_VERSIONS = 64 };
@@ -152,9 +154,11 @@ static void answers_read(struct evd_call *call) {
     evd_reader_fetch(call);
     if (state->form == NULL) return;
     state->form_history = evd_form_history_read(call, state->form);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
     size_t count = evd_agreement_page(call, &studies);
     for (size_t i = 0; i < count && state->rows < ROWS_PER_PART; i++) {
-        count_study(call, studies[i]);
+        if (evd_position_counts(evd_study_form_position(workflow, call->ids.form, studies[i], evd_call_arena(call))))
+            count_study(call, studies[i]);
         if (state->failure != EVD_OK) return;
         evd_agreement_pass(call, studies[i]);
     }

@@ -1,7 +1,9 @@
 /* Agreement between the independent votes of a screening profile. */
 #include "commands/report/agreement.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/study_update.h"
 
 _Static_assert(EVD_AGREEMENT_PAGE *EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_READ_KEYS, "a page's votes fit one get");
 
@@ -49,6 +51,7 @@ static void votes_read(struct evd_call *call) {
     EVD_WANT(call, PROFILE, call->ids.profile, &state->profile);
     evd_reader_fetch(call);
     if (state->profile == NULL) return;
+    const struct evd_workflow *workflow = evd_workflow_read(call);
     size_t count = evd_agreement_page(call, &studies);
     for (size_t i = 0; i < count; i++) {
         const struct evd_profile_summary *entry = evd_screening_find(studies[i], call->ids.profile);
@@ -58,8 +61,10 @@ static void votes_read(struct evd_call *call) {
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
-        count_study(call, state->profile, state->current[i],
-                    evd_screening_find(studies[i], call->ids.profile)->votes.count);
+        if (evd_position_counts(
+                evd_study_profile_position(workflow, call->ids.profile, studies[i], evd_call_arena(call))))
+            count_study(call, state->profile, state->current[i],
+                        evd_screening_find(studies[i], call->ids.profile)->votes.count);
         evd_agreement_pass(call, studies[i]);
     }
 }
