@@ -216,12 +216,31 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
         EVD_LIST_PUT(arena, entry->adjudicators, NULL, &vote.reviewer);
 }
 
+/* A vote that repeats its author's verdict, with another reason for example, does not settle a merge conflict. */
+static void carry_merge_conflict(struct evd_profile_summary *entry, const struct evd_profile *profile,
+                                 const struct evd_decision *decision, struct evd_arena *arena) {
+    const struct evd_vote *previous = evd_screening_vote(entry, decision->author);
+    if (entry->merge_conflict == NULL || decision->inputs.count > 0 || decision->withdrawn) return;
+    if (!evd_vote_counts(previous, profile) || previous->verdict.value != decision->verdict.value) return;
+    struct evd_merge_conflict conflict = *entry->merge_conflict;
+    conflict.inputs.items = EVD_NEW_ARRAY(arena, evd_uuid, conflict.inputs.count);
+    for (size_t i = 0; i < conflict.inputs.count; i++) {
+        evd_uuid input = entry->merge_conflict->inputs.items[i];
+        conflict.inputs.items[i] = evd_uuid_equal(input, previous->decision) ? decision->base.id : input;
+    }
+    evd_uuids_sort(conflict.inputs);
+    entry->merge_conflict = evd_arena_copy(arena, &conflict, sizeof conflict);
+}
+
 void evd_screening_apply(struct evd_study *study, const struct evd_profile *profile,
                          const struct evd_decision *decision, struct evd_arena *arena) {
     const struct evd_profile_summary *before = evd_screening_find(study, profile->base.id);
     struct evd_profile_summary entry = *before;
     entry.profile = profile->base.id;
-    if (decision != NULL) add_decision(&entry, decision, arena);
+    if (decision != NULL) {
+        carry_merge_conflict(&entry, profile, decision, arena);
+        add_decision(&entry, decision, arena);
+    }
     entry.outcome = evd_screening_evaluate(&entry, profile, arena);
     entry.revealed |= entry.outcome->final.value != EVD_SCREENING_PENDING;
     entry.conflict_in =

@@ -101,6 +101,8 @@ START_TEST(a_merge_conflict_outlasts_other_merges_and_ends_with_a_decision) {
     SPLIT(1);
     ck_assert_str_eq(result_of(studies), "Excluded");
     MERGE(1);
+    vote(studies, "e"); /* the same verdict again */
+    ck_assert_str_eq(result_of(studies), "Conflict");
     vote(studies, "i");
     ck_assert_str_eq(result_of(studies), "Included");
     evd_arena_done(&arena);
