@@ -1,5 +1,6 @@
 #include "evidenced/workflow/study_update.h"
 
+#include "evidenced/domain/arrival.h"
 #include "evidenced/domain/claim.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
@@ -200,7 +201,7 @@ static void notify_arrivals(struct evd_call *call, const struct evd_workflow *wo
     struct evd_arena *arena = evd_call_arena(call);
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
-        if (rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED && evd_stage_needs_work(rules, after, arena) &&
+        if (rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED && evd_arrival_brings_work(rules, after, arena) &&
             !evd_position_counts(evd_study_stage_position(rules, before, arena)))
             evd_notify_arrivals(call, rules->stage);
     }

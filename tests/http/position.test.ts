@@ -143,6 +143,23 @@ test('arrivals in a completed stage are counted, and administrators get one noti
   assert.deepEqual([reason, completedStageId], ['stageCompleted', abstracts.stage]);
 });
 
+test('a conflict or a task that returns to a completed stage is an arrival', async () => {
+  const chain = await Chain.ready(daemon, 3, 'dual'), { review, fullText, ada, ben } = chain, { admin } = review;
+  const [disputed, extracted, excluded] = review.studies as [string, string, string];
+  for (const study of [disputed, extracted]) await chain.include(study);
+  await body(fullText.decide(ben, disputed, 'exclude'));
+  await body(fullText.decide(ben, extracted, 'include'));
+  for (const reviewer of [ada, ben]) await chain.extract(reviewer, extracted, 'complete');
+  await chain.screen(excluded, 'include');
+  for (const reviewer of [ada, ben]) await body(fullText.decide(reviewer, excluded, 'exclude'));
+  for (const study of review.studies) await chain.screen(study, 'exclude');
+  for (const stage of [fullText.path, chain.extraction]) await body(admin.finish(`${stage}/complete`, { body: {} }));
+  for (const study of review.studies) await chain.screen(study, 'include');
+  assert.deepEqual([(await chain.readiness(fullText.path)).arrivals, (await chain.readiness()).arrivals], [1, 1]);
+  await until('a notice for each stage', async () => (await body(admin.get(`${review.path}/inbox`))).items
+    .filter((notice: Schemas['NoticeView']) => notice.arrivals).length === 2);
+});
+
 test('agreement counts only the studies that are in the stage', async () => {
   const chain = await Chain.ready(daemon, 2, 'dual'), { review, fullText, ada, ben } = chain, { admin, path } = review;
   const items = async () => [(await body(admin.get(`${path}/profiles/${fullText.profile}/agreement`))).items,

@@ -2,6 +2,7 @@
  * Stage completion: fence, drain, verify, then commit or revert. A dry run verifies without a fence.
  */
 #include "commands/support.h"
+#include "evidenced/domain/arrival.h"
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
@@ -75,7 +76,7 @@ static int64_t count_arrivals(struct evd_call *call, const struct check *check, 
     int64_t arrivals = 0;
     for (size_t i = 0; i < count; i++) {
         const struct evd_study *study = check->updates[i].study;
-        if (!evd_stage_needs_work(check->rules, study, evd_call_arena(call))) continue;
+        if (!evd_arrival_brings_work(check->rules, study, evd_call_arena(call))) continue;
         arrivals += study->added_at > evd_stamp_ms(completed) || !has_settings ||
                     evd_pool_records_read_study(call, study, &records) != EVD_OK ||
                     evd_pool_entered_after(&records, completed, evd_call_arena(call));
