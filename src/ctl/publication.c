@@ -47,6 +47,12 @@ static void show_lists(struct evd_ctl *ctl, const json_t *result) {
         {"BLOCKER", "kind"}, {"STUDY", "studyId"}, {"REVIEWER", "reviewerId"}};
     evd_ctl_show_table(ctl, json_object_get(result, "sharedQuestions"), shared, sizeof shared / sizeof *shared);
     evd_ctl_show_table(ctl, json_object_get(result, "blockers"), blockers, sizeof blockers / sizeof *blockers);
+    const json_t *listed = json_object_get(result, "blockers");
+    for (size_t i = 0; i < json_array_size(listed); i++) {
+        if (strcmp(evd_ctl_member(json_array_get(listed, i), "kind"), "reconciliation") != 0) continue;
+        evd_ctl_print_line("reconciliation: finish the study's task. If its reviewers withdrew, use `task retract`.");
+        break;
+    }
 }
 
 enum evd_ctl_exit evd_ctl_follow(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, json_t *body) {

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
-import type { Schemas } from './support/caller.js';
+import type { Caller, Schemas } from './support/caller.js';
 import { Chain } from './support/chain.js';
 import { Daemon } from './support/daemon.js';
+import { approve } from './support/gold.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
 import { Tab } from './support/tab.js';
@@ -158,6 +159,21 @@ test('a conflict or a task that returns to a completed stage is an arrival', asy
   assert.deepEqual([(await chain.readiness(fullText.path)).arrivals, (await chain.readiness()).arrivals], [1, 1]);
   await until('a notice for each stage', async () => (await body(admin.get(`${review.path}/inbox`))).items
     .filter((notice: Schemas['NoticeView']) => notice.arrivals).length === 2);
+});
+
+test('gold whose reviewers withdrew blocks completion until it is retracted', async () => {
+  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!;
+  const task = `${review.path}/studies/${study}/forms/${review.form}`, versions = new Map<Caller, string>();
+  await chain.include(study);
+  for (const reviewer of [ada, ben])
+    versions.set(reviewer, (await body(reviewer.post(`${review.session(study)}/complete`, review.body({ randomised: false })))).versionId);
+  await approve(review);
+  for (const [reviewer, baseVersion] of versions)
+    await body(reviewer.post(`${review.session(study)}/withdraw`, { stage: review.stage, baseVersion, draft: null }));
+  assert.deepEqual((await chain.readiness()).blockers, [{ kind: 'reconciliation', studyId: study }]);
+  const { goldId } = await body(review.admin.get(`${task}/gold`));
+  await body(review.admin.post(`${task}/gold/retract`, { baseGold: goldId, reason: 'Both withdrew' }));
+  assert.deepEqual((await chain.readiness()).blockers, []);
 });
 
 test('agreement counts only the studies that are in the stage', async () => {

@@ -21,7 +21,7 @@ const BLOCKERS: Record<Schemas['BlockerKind'], string> = {
   needsUpdating: 'A form needs updating',
   conflict: 'An unresolved conflict',
   changeRequest: 'An open change request',
-  reconciliation: 'An unfinished reconciliation',
+  reconciliation: 'An unfinished reconciliation, or final answers to retract because their reviewers withdrew',
 };
 
 function Completion({ stage, members }: Props) {
