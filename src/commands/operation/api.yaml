@@ -48,7 +48,7 @@ types:
       blockerCount: "Stage completion: how many there are in all. Left out: none."
       belowTarget: "Stage completion: studies that still need reviewers. They do not block it."
       unopened: "Stage completion: studies that need reviewers but are in no batch. They do not block it."
-      arrivals: "Dry run on a `Completed` stage: studies that entered it afterwards and need reviewers."
+      arrivals: "Dry run on a `Completed` stage: studies that entered it afterwards and need reviewers, adjudication or reconciliation."
   operation_counts:
     description: Row counts by result; predicted for a dry run.
     members: {rows: Rows of the file.}

@@ -56,7 +56,7 @@ members:
 types:
   stage_readiness:
     description: Whether a stage can be completed.
-    members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., unopened: Studies that need reviewers but are in no batch. They do not block., arrivals: "In a `Completed` stage, the studies that entered it afterwards and need reviewers.", blockerCount: How many blockers there are., blockers: The first 100.}
+    members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., unopened: Studies that need reviewers but are in no batch. They do not block., arrivals: "In a `Completed` stage, the studies that entered it afterwards and need reviewers, adjudication or reconciliation.", blockerCount: How many blockers there are., blockers: The first 100.}
   create_stage_request:
     description: A stage and its first settings.
     members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here.}
