@@ -32,7 +32,7 @@ static size_t count_in(evd_collection in, evd_uuid project) {
 static size_t count_all(evd_uuid project) {
     const struct evd_catalogue *catalogue = evd_catalogue_stored();
     size_t count = 0;
-    for (evd_collection in = 1; in < EVD_COLLECTION_OUTSIDE; in++)
+    for (evd_collection in = 1; in < (evd_collection)EVD_COLLECTION_OUTSIDE; in++)
         if (evd_type_of_collection(in) != NULL) count += count_in(in, project);
     for (size_t i = 0; i < catalogue->index_count; i++)
         count += count_range(&catalogue->indexes[i], project);

@@ -37,10 +37,10 @@ static struct evd_workflow chain(bool has_shortcut) {
 static struct evd_study screened(const char *results) {
     struct evd_study study = {.base.id = {{7}}};
     for (size_t i = 0; i < PROFILES; i++)
-        for (uint8_t who = 1; who <= (results[i] == '-' ? 0 : results[i] == 'P' ? 1 : 2); who++) {
+        for (int who = 1; who <= (results[i] == '-' ? 0 : results[i] == 'P' ? 1 : 2); who++) {
             const struct evd_decision vote = {
-                .base.id = {{who, (uint8_t)i}},
-                .author = {{who}},
+                .base.id = {{(uint8_t)who, (uint8_t)i}},
+                .author = {{(uint8_t)who}},
                 .profile_seq = 1,
                 .verdict = evd_name_of(results[i] == 'E' ? EVD_VERDICT_EXCLUDE : EVD_VERDICT_INCLUDE)};
             evd_screening_apply(&study, &profiles[i], &vote, &arena);
