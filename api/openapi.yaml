@@ -5356,7 +5356,8 @@ paths:
         - Stages
       summary: Delete an unused stage
       description: |-
-        `InUse` if the stage has claims, pool events, change requests or external data. The operation then looks for votes,
+        `InUse` if the stage has claims, pool events, change requests or external data, or is the only stage of a profile
+        that another stage requires. The operation then looks for votes,
         sessions and drafts made in the stage, and ends refused with `InUse` if it finds one. The stage's form and profile stay.
 
         Needs the role `admin`.
@@ -34272,7 +34273,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: "Dry run on a `Completed` stage: studies that entered it afterwards and need reviewers."
+          description: "Dry run on a `Completed` stage: studies that entered it afterwards and need reviewers, adjudication or
+            reconciliation."
         bulkUpdate:
           $ref: "#/components/schemas/BulkReport"
           description: The summary of a bulk update.
@@ -38031,7 +38033,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: In a `Completed` stage, the studies that entered it afterwards and need reviewers.
+          description: In a `Completed` stage, the studies that entered it afterwards and need reviewers, adjudication or
+            reconciliation.
         blockerCount:
           type: integer
           format: int64

@@ -192,10 +192,11 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _", "project member invitation whoami person import search duplicates study retrieval profile "
-                      "conflict form policy definition stage change claim batch session history draft task query "
-                      "prisma agreement export bulk-update adoption operation fence backup restore recovery "
-                      "verify integrity audit store indexes lock homes key token"},
+    {"evidencectl _",
+     "project member invitation whoami sign-in-link person import search duplicates study retrieval profile "
+     "conflict form policy definition stage change claim batch session history draft task query "
+     "prisma agreement export bulk-update adoption operation fence backup restore recovery "
+     "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename delete"},
     {"evidencectl form pu", "publish"},

@@ -90,6 +90,9 @@ static const struct {
     {157, "lockHomes"},
     {167, "intent"},
     {168, "person"},
+    {169, "account"},
+    {170, "addressOwner"},
+    {171, "signInKey"},
     {185, "projectCheck"},
     {186, "storeOrigin"},
 };

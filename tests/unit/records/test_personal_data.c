@@ -61,7 +61,8 @@ START_TEST(the_only_texts_in_evidence_are_ids_and_what_reviewers_type) {
     ck_assert_int_eq(
         regcomp(
             &allowed,
-            "^(question|questionId|element|candidate|roles|reason|subReasons|time|average|error|notes|message|reply)$",
+            "^(question|questionId|element|candidate|roles|reason|subReasons|time|average|error|notes|message|reply|"
+            "overruleReason|retractionReason)$",
             REG_EXTENDED),
         0);
     ck_assert_str_eq(search(&evd_type_person, &allowed, false), "name");
