@@ -1,6 +1,7 @@
 // Every command there is, by the description alone: each way its request can be wrong is told with its place.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { ORIGIN } from './support/browser.js';
 import { newKey, type Caller } from './support/caller.js';
 import { exampleOf, headersOf, operations, requestFits, type Operation } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
@@ -9,7 +10,7 @@ import { nulled, specimen, spoilt } from './support/specimen.js';
 
 let daemon: Daemon, review: Review, anna: Caller, ids: Ids;
 before(async () => {
-  daemon = await Daemon.start();
+  daemon = await Daemon.start({ 'sign-in-url': ORIGIN });
   review = await Review.ready(daemon);
   anna = await review.member('admin', 'reviewer');
   ({ ids } = await review.worked(anna));
@@ -19,8 +20,12 @@ after(() => daemon.done());
 const all = operations.filter(({ path }) => path.startsWith('/v1/'));
 const withJson = all.filter(({ operation }) => operation.requestBody?.content['application/json'] !== undefined);
 const schemaOf = (operation: Operation) => operation.requestBody!.content['application/json']!.schema;
-/** Without these nothing else is looked at. */
-const needed = (operation: Operation): Record<string, string> => (headersOf(operation).has('If-Match') ? { 'If-None-Match': '*' } : {});
+let clients = 0;
+/** Without these nothing else is looked at. Requests without a token are limited per client, so each use is a new one. */
+function needed(operation: Operation): Record<string, string> {
+  if ('security' in operation) return { Origin: ORIGIN, 'X-Forwarded-For': `2001:db8:${(++clients).toString(16)}::1` };
+  return headersOf(operation).has('If-Match') ? { 'If-None-Match': '*' } : {};
+}
 const where = (path: string) => review.filled(path, ids);
 
 // Names that are judged with the rest of what is asked, so that all errors come at once.
@@ -98,7 +103,8 @@ test('a key that was used for something else is CommandDigestMismatch, whatever 
 
 test('a query parameter no operation has is named by every one of them', async () => {
   for (const { method, path, operation } of all) {
-    const problem = await anna.refused('Malformed', method.toUpperCase(), `${where(path)}?nonesuch=1`, exampleOf(operation));
+    const example = exampleOf(operation), headers = { ...needed(operation), ...example.headers };
+    const problem = await anna.refused('Malformed', method.toUpperCase(), `${where(path)}?nonesuch=1`, { ...example, headers });
     assert.equal(problem['parameter'], 'nonesuch', operation.operationId);
   }
 });

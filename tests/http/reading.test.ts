@@ -10,7 +10,7 @@ import { readdirSync } from 'node:fs';
 
 let daemon: Daemon, review: Review, ada: Caller;
 before(async () => {
-  daemon = await Daemon.start({ 'allowed-origins': 'https://review.example.org' });
+  daemon = await Daemon.start({ 'allowed-origins': 'https://review.example.org', 'sign-in-url': 'https://reviews.test' });
   review = await Review.ready(daemon);
   ada = await review.member('reviewer');
 });
