@@ -153,7 +153,7 @@ test('a restore ends tokens, sessions, links and open invitations', async contex
     await Browser.signedIn(daemon, link);
   }
   await stop(daemon);
-  if (onMongoDB) ctl(['store', 'restored', '--data', dataOf(daemon), '--store', daemon.store]);
+  if (onMongoDB) ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: daemon.store });
   else restore(daemon, 'backup');
   await daemon.restart();
   assert.equal((await ada.ask('GET', '/v1/me')).status, 401);
