@@ -118,7 +118,7 @@ size_t evd_keyring_count(struct evd_keyring *keyring) {
 
 struct evd_skipped_keys evd_keyring_skipped(struct evd_keyring *keyring) {
     struct evd_jwks *jwks = jwks_of(keyring);
-    struct evd_skipped_keys skipped = jwks == NULL ? (struct evd_skipped_keys){0} : evd_jwks_skipped(jwks);
+    struct evd_skipped_keys skipped = jwks != NULL ? evd_jwks_skipped(jwks) : (struct evd_skipped_keys){0};
     evd_jwks_unref(jwks);
     return skipped;
 }

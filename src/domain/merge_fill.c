@@ -59,7 +59,7 @@ static int retrieval_after_split(const struct evd_merge *merge, int own) {
 bool evd_merge_fill(struct evd_merge *merge) {
     struct evd_study *primary = merge->primary;
     const struct evd_study_row before = evd_study_row_of(primary);
-    struct evd_merge_fill fill = primary->merge_fill == NULL ? (struct evd_merge_fill){0} : *primary->merge_fill;
+    struct evd_merge_fill fill = primary->merge_fill != NULL ? *primary->merge_fill : (struct evd_merge_fill){0};
     bool splits = !remains(merge, merge->duplicate);
     /* What a person has changed since is the primary's own. */
     unsigned unchanged = 0;

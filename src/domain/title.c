@@ -114,7 +114,8 @@ struct evd_text evd_title_signs(struct evd_text title, struct evd_arena *arena) 
         else if (leading_sign(rest) != 0)
             signs[count++] = leading_sign(rest);
     }
-    return count == 0 ? (struct evd_text){0} : evd_text_copy(arena, (struct evd_text){signs, count});
+    if (count == 0) return (struct evd_text){0};
+    return evd_text_copy(arena, (struct evd_text){signs, count});
 }
 
 /* Takes signs off the text up to the next comparison: -1 for less, 1 for more, 0 at the end. */

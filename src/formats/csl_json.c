@@ -49,7 +49,7 @@ static bool print_person(struct evd_buffer *out, const json_t *person) {
         if (part.size_bytes == 0) continue;
         if (out->size_bytes > 0) evd_buffer_add_text(out, evd_text_from(parts[i][1]));
         evd_buffer_add_text(out, part);
-        if (parts[i][1][0] == '\0' && i < 2) break; /* a whole name */
+        if (i < 2 && parts[i][1][0] == '\0') break; /* a whole name */
     }
     return out->size_bytes > 0;
 }

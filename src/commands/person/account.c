@@ -15,7 +15,7 @@ void evd_account_read(struct evd_account_state *state, struct evd_call *call, ev
     evd_reader_fetch(call);
     state->account = evd_account_current(account, investigator, key == NULL ? evd_uuid_nil() : key->generation,
                                          call->now_ms, evd_call_arena(call));
-    state->person = person == NULL ? (struct evd_person){.base.id = investigator} : *person;
+    state->person = person != NULL ? *person : (struct evd_person){.base.id = investigator};
 }
 
 void evd_account_read_own(struct evd_call *call) {
