@@ -6,6 +6,7 @@ import { operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
 import { someGold, taskPath } from './support/gold.js';
 import { Review } from './support/review.js';
+import { until } from './locks/cluster.js';
 import { readdirSync } from 'node:fs';
 
 let daemon: Daemon, review: Review, ada: Caller;
@@ -157,6 +158,15 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
       const quiet = await Review.create(daemon);
       await quiet.admin.post(`${quiet.path}/members`, { investigatorId: anna.id, roles: ['observer'] });
       return `${quiet.path}/inbox`;
+    },
+    getProjectDeletion: async () => {
+      const { admin, path } = await Review.create(daemon);
+      await admin.post(`${path}/members`, { investigatorId: anna.id, roles: ['admin'] });
+      await anna.post(`${path}/enrolment`, { enrolled: false });
+      const begun = await anna.ask('DELETE', path);
+      assert.ok(begun.status < 300, begun.text);
+      await until('the deletion', async () => (await anna.get(`${path}/deletion`)).json.status === 'succeeded');
+      return `${path}/deletion`;
     },
     getComparison: async () => `${taskPath(await another())}/task`,
     getChangeRequest: async () => {
