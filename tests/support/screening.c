@@ -111,8 +111,8 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_list_flow_studies, 0, 14, NULL);
     step(run, &evd_command_freeze_flow, 0, 18, json_of("{'name':'R'}"));
     step(run, &evd_command_list_flow_reports, 0, 2, NULL);
-    step(run, &evd_command_get_profile_agreement, 0, 7, NULL);
-    step(run, &evd_command_get_form_agreement, 0, 7, NULL);
+    step(run, &evd_command_get_profile_agreement, 0, 15, NULL);
+    step(run, &evd_command_get_form_agreement, 0, 15, NULL);
 }
 
 struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {

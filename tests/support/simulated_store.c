@@ -254,7 +254,28 @@ static bool is_behind(const struct found *found, const struct evd_range *range, 
     return range->descending ? order < 0 : order > 0;
 }
 
+/* An index without paths stands for the project's records, by id. */
+static size_t collect_records(const struct simulated_txn *txn, const struct evd_range *range,
+                              struct found **ret_found) {
+    const struct record *first = of(txn->txn.store)->collections[range->index->on].first;
+    const struct found start = {.entry = range->after_id.bytes, .size_bytes = 16};
+    size_t count = 0, capacity = 1;
+    for (const struct record *record = first; record != NULL; record = record->next_in_collection)
+        capacity++;
+    struct found *list = take(capacity, sizeof *list);
+    for (const struct record *record = first; record != NULL; record = record->next_in_collection) {
+        struct found found = {record, there_at(record, instant_of(txn)), record->key.id.bytes, 16};
+        if (found.version != NULL && evd_uuid_equal(record->key.project, range->project) &&
+            is_behind(&found, range, &start))
+            list[count++] = found;
+    }
+    qsort(list, count, sizeof *list, found_order);
+    *ret_found = list;
+    return count;
+}
+
 static size_t collect(const struct simulated_txn *txn, const struct evd_range *range, struct found **ret_found) {
+    if (range->index->path_count == 0) return collect_records(txn, range, ret_found);
     const struct simulated_store *store = of(txn->txn.store);
     uint8_t prefix[EVD_INDEX_KEY_BYTES], after[EVD_INDEX_KEY_BYTES];
     size_t prefix_bytes = prefix_of(range, prefix), count = 0, capacity = 16;
