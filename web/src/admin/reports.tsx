@@ -1,8 +1,7 @@
-// What leaves the project: the PRISMA diagram and the exports.
-import type { ComponentChildren } from 'preact';
+// The PRISMA diagram.
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { Button, Choice, Download, Field, Form, textOf } from '../ui/controls';
+import { Button, Download, Field, Form, textOf } from '../ui/controls';
 import { dateTime } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../ui/layout';
@@ -89,84 +88,6 @@ export function PrismaPage() {
           </Form>
         )}
       </Card>
-    </Page>
-  );
-}
-
-function Export({ title, about, children }: { title: string; about: string; children: ComponentChildren }) {
-  return (
-    <li class="row">
-      <div class="grow">
-        <strong>{title}</strong>
-        <p class="muted">{about}</p>
-      </div>
-      {children}
-    </li>
-  );
-}
-
-export function ExportsPage() {
-  const { api } = useProject(),
-    forms = useRead(['forms'], () => api.all('/forms', {})),
-    [names, setNames] = useState(false);
-  const tables = (form: string, table: 'answers' | 'series', gold: boolean) =>
-    (['xlsx', 'csv'] as const).map((type) => (
-      <Download
-        name={`${gold ? 'final-' : ''}${table}.${type}`}
-        load={() => api.file(`/forms/{form}/exports/${table}.${type}`, { form }, { gold, names })}
-      >
-        {type.toUpperCase()}
-      </Download>
-    ));
-  return (
-    <Page
-      title="Exports"
-      actions={
-        <Choice checked={names} onChange={() => setNames(!names)}>
-          Include reviewers’ names
-        </Choice>
-      }
-    >
-      <Card title="Project">
-        <ul class="list">
-          <Export title="The whole review" about="Studies, decisions and answers in one archive.">
-            <Download name="review.zip" load={() => api.file('/exports/review.zip', {}, { names })}>
-              ZIP
-            </Download>
-          </Export>
-          <Export title="References" about="For a reference manager or a bulk update.">
-            {(['ris', 'xlsx', 'csv'] as const).map((type) => (
-              <Download name={`references.${type}`} load={() => api.file(`/exports/references.${type}`, {})}>
-                {type.toUpperCase()}
-              </Download>
-            ))}
-          </Export>
-          <Export title="Screening decisions" about="The votes, with their reasons.">
-            <Download name="decisions.csv" load={() => api.file('/exports/decisions.csv', {}, { names })}>
-              CSV
-            </Download>
-          </Export>
-        </ul>
-      </Card>
-      <Loaded from={forms}>
-        {(items) =>
-          items.map(({ id, name }) => (
-            <Card key={id} title={name}>
-              <ul class="list">
-                <Export title="Final answers" about="One reconciled set per study.">
-                  {tables(id, 'answers', true)}
-                </Export>
-                <Export title="Final time series" about="One row per reconciled time point.">
-                  {tables(id, 'series', true)}
-                </Export>
-                <Export title="Reviewers’ answers" about="Every completed form.">
-                  {tables(id, 'answers', false)}
-                </Export>
-              </ul>
-            </Card>
-          ))
-        }
-      </Loaded>
     </Page>
   );
 }

@@ -1,0 +1,48 @@
+// What the Exports page offers: one row per export, one file per format.
+import type { ProjectApi } from '../api';
+
+export type ProjectScope = { api: ProjectApi; names: boolean };
+export type FormScope = ProjectScope & { form: string };
+
+/** The button shows `label`, or else the extension of `name`. */
+export type DownloadFile<Scope> = { name: string; label?: string; load: (scope: Scope) => Promise<Blob> };
+export type DownloadRow<Scope> = { title: string; about: string; files: DownloadFile<Scope>[] };
+
+export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
+  {
+    title: 'The whole review',
+    about: 'Studies, decisions and answers in one archive.',
+    files: [{ name: 'review.zip', load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }) }],
+  },
+  {
+    title: 'References',
+    about: 'For a reference manager or a bulk update.',
+    files: (['ris', 'xlsx', 'csv'] as const).map((type) => ({
+      name: `references.${type}`,
+      load: ({ api }) => api.file(`/exports/references.${type}`, {}),
+    })),
+  },
+  {
+    title: 'Screening results',
+    about: 'One row per study, with its result at each screening stage.',
+    files: [{ name: 'screening.csv', load: ({ api }) => api.file('/exports/screening.csv', {}) }],
+  },
+  {
+    title: 'Screening decisions',
+    about: 'The votes, with their reasons.',
+    files: [{ name: 'decisions.csv', load: ({ api, names }) => api.file('/exports/decisions.csv', {}, { names }) }],
+  },
+];
+
+function tables(table: 'answers' | 'series', gold: boolean): DownloadFile<FormScope>[] {
+  return (['xlsx', 'csv'] as const).map((type) => ({
+    name: `${gold ? 'final-' : ''}${table}.${type}`,
+    load: ({ api, form, names }) => api.file(`/forms/{form}/exports/${table}.${type}`, { form }, { gold, names }),
+  }));
+}
+
+export const FORM_DOWNLOADS: DownloadRow<FormScope>[] = [
+  { title: 'Final answers', about: 'One reconciled set per study.', files: tables('answers', true) },
+  { title: 'Final time series', about: 'One row per reconciled time point.', files: tables('series', true) },
+  { title: 'Reviewers’ answers', about: 'Every completed form.', files: tables('answers', false) },
+];
