@@ -35,6 +35,14 @@ static bool escapes(struct evd_arena *arena, size_t count, size_t size_bytes) {
     return escaped;
 }
 
+/* One assertion for a whole piece: Check writes to a file for each one that passes. */
+static size_t count_others(const uint8_t *bytes, size_t size_bytes, size_t value) {
+    size_t others = 0;
+    for (size_t at = 0; at < size_bytes; at++)
+        others += bytes[at] != value;
+    return others;
+}
+
 START_TEST(memory_from_an_arena_is_zeroed_aligned_and_does_not_overlap) {
     struct evd_arena arena;
     static const size_t sizes[] = {1, 0, 7, 8, 15, 16, 17, 100, 5000, 20000, 70000, 3, 2000000, 1};
@@ -43,13 +51,11 @@ START_TEST(memory_from_an_arena_is_zeroed_aligned_and_does_not_overlap) {
     for (size_t i = 0; i < COUNT(sizes); i++) {
         pieces[i] = evd_arena_alloc(&arena, sizes[i]);
         ck_assert_uint_eq((uintptr_t)pieces[i] % alignof(max_align_t), 0);
-        for (size_t at = 0; at < sizes[i]; at++)
-            ck_assert_uint_eq(pieces[i][at], 0);
+        ck_assert_uint_eq(count_others(pieces[i], sizes[i], 0), 0);
         memset(pieces[i], (int)i + 1, sizes[i]);
     }
     for (size_t i = 0; i < COUNT(sizes); i++)
-        for (size_t at = 0; at < sizes[i]; at++)
-            ck_assert_uint_eq(pieces[i][at], i + 1);
+        ck_assert_uint_eq(count_others(pieces[i], sizes[i], i + 1), 0);
     evd_arena_done(&arena);
 }
 END_TEST
