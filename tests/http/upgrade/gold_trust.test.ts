@@ -32,7 +32,7 @@ testUpgrade('gold of a release is exported corrected, and format version 1 keeps
   await verified(review);
 });
 
-testUpgrade('gold that a release paired by id still verifies, and its task is paired anew', { from: ['0.2.0'], timeout: 120_000 }, async ({ daemon }) => {
+testUpgrade('gold that a release paired by id still verifies, and its task is paired again', { from: ['0.2.0'], timeout: 120_000 }, async ({ daemon }) => {
   const review = await Review.create(daemon);
   await review.addForm({ target: 2 }, [{ id: 'outcome', label: 'Outcome', kind: 'unit' }, { id: 'mean', label: 'Mean', kind: 'integer', unit: 'outcome' }]);
   await review.addStudies([{ title: 'A trial' }]);

@@ -13,7 +13,7 @@ export function ConfirmAddressPage({ client, secret }: { client: Client; secret:
     navigate('#/account', 'replace');
   }
   return (
-    <Page title="Confirm your address" lead="Whoever reads mail to this address will be able to sign in as you.">
+    <Page title="Confirm your address" lead="Anyone who reads mail to this address will be able to sign in as you.">
       <Card>
         <Form submit="Confirm" onSubmit={confirm} />
       </Card>
