@@ -5652,6 +5652,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `StageCompleted`: The stage is completed.
+            - `InUse`: In use.
             - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
@@ -5671,6 +5672,7 @@ paths:
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/InUse"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
                   propertyName: outcome
@@ -5684,6 +5686,7 @@ paths:
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     StageCompleted: "#/components/schemas/StageCompleted"
+                    InUse: "#/components/schemas/InUse"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -5708,6 +5711,7 @@ paths:
         - SizeLimitExceeded
         - CommandDigestMismatch
         - StageCompleted
+        - InUse
         - ValidationFailed
         - Malformed
         - NotFound
@@ -22035,6 +22039,7 @@ paths:
             - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
@@ -22052,6 +22057,7 @@ paths:
                   - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -22063,6 +22069,7 @@ paths:
                     StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -22118,6 +22125,7 @@ paths:
         - StaleBase
         - RetryableConflict
         - Locked
+        - Fenced
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -22382,6 +22390,7 @@ paths:
             - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
+            - `InUse`: In use.
             - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
@@ -22407,6 +22416,7 @@ paths:
                   - $ref: "#/components/schemas/AtCapacity"
                   - $ref: "#/components/schemas/EnoughReviewers"
                   - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/InUse"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
                   propertyName: outcome
@@ -22426,6 +22436,7 @@ paths:
                     AtCapacity: "#/components/schemas/AtCapacity"
                     EnoughReviewers: "#/components/schemas/EnoughReviewers"
                     StepLocked: "#/components/schemas/StepLocked"
+                    InUse: "#/components/schemas/InUse"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -22456,6 +22467,7 @@ paths:
         - AtCapacity
         - EnoughReviewers
         - StepLocked
+        - InUse
         - ValidationFailed
         - Malformed
         - NotFound
@@ -22711,6 +22723,7 @@ paths:
             - `AtCapacity`: No reviewer slot is free.
             - `EnoughReviewers`: Enough reviewers.
             - `StepLocked`: Not open yet.
+            - `InUse`: In use.
             - `AlreadyDecided`: Already decided.
             - `ValidationFailed`: The content is not valid.
           headers:
@@ -22737,6 +22750,7 @@ paths:
                   - $ref: "#/components/schemas/AtCapacity"
                   - $ref: "#/components/schemas/EnoughReviewers"
                   - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/InUse"
                   - $ref: "#/components/schemas/AlreadyDecided"
                   - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
@@ -22757,6 +22771,7 @@ paths:
                     AtCapacity: "#/components/schemas/AtCapacity"
                     EnoughReviewers: "#/components/schemas/EnoughReviewers"
                     StepLocked: "#/components/schemas/StepLocked"
+                    InUse: "#/components/schemas/InUse"
                     AlreadyDecided: "#/components/schemas/AlreadyDecided"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
@@ -22788,6 +22803,7 @@ paths:
         - AtCapacity
         - EnoughReviewers
         - StepLocked
+        - InUse
         - AlreadyDecided
         - ValidationFailed
         - Malformed
@@ -30774,6 +30790,11 @@ components:
           format: int64
           minimum: 0
           description: Answers in it.
+        dormantSessions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Completed sessions that are left out because their study is in no stage of the form.
         gold:
           $ref: "#/components/schemas/GoldCounts"
           description: For a gold export.

@@ -180,3 +180,17 @@ bool evd_chain_contains(const struct evd_workflow *workflow, const struct evd_se
         }
     return evd_uuids_contain(chain, profile);
 }
+
+const struct evd_stage_rules *evd_chain_dependent(const struct evd_workflow *workflow, evd_uuid stage,
+                                                  const struct evd_settings_version *after) {
+    const struct evd_stage_rules *own = evd_workflow_stage(workflow, stage), *dependent = NULL;
+    if (own == NULL || evd_uuid_is_nil(own->settings->profile)) return NULL;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        const struct evd_settings_version *settings = rules == own ? after : rules->settings;
+        if (settings == NULL) continue;
+        if (evd_uuid_equal(settings->profile, own->settings->profile)) return NULL;
+        if (evd_uuid_equal(settings->requires_include, own->settings->profile)) dependent = rules;
+    }
+    return dependent;
+}

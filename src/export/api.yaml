@@ -145,7 +145,7 @@ types:
       split: Their gold drew on a study that was split off.
   export_manifest:
     description: The export manifest.
-    members: {gold: For a gold export., studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}
+    members: {gold: For a gold export., dormantSessions: "Completed sessions that are left out because their study is in no stage of the form.", studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}
   export_cut:
     description: The point in a project's history that an export shows.
     members:

@@ -65,6 +65,9 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
         for (size_t left = evd_export_scan_all(call, heads[i], &records); left > 0; left--)
             cover(&page->next, records[left - 1]);
     }
+    const struct evd_deleted_definition **deleted = NULL;
+    for (size_t left = studies.has_more ? 0 : evd_deleted_since(call, 0, &deleted); left > 0; left--)
+        cover(&page->next, &deleted[left - 1]->base);
 }
 
 void evd_cut_derive(struct evd_call *call, struct evd_cut_search *search) {
@@ -120,12 +123,29 @@ static int compare_ids(const void *left, const void *right) {
     return evd_uuid_compare((*a)->id, (*b)->id);
 }
 
+const struct evd_form *evd_cut_deleted_form(struct evd_call *call, const struct evd_deleted_definition *deleted) {
+    if (deleted == NULL || deleted->form_seq == 0 || evd_cut_holds(call, &deleted->base)) return NULL;
+    const struct evd_form form = {.base = deleted->base, .name = deleted->name, .published_seq = deleted->form_seq};
+    return evd_arena_copy(evd_call_arena(call), &form, sizeof form);
+}
+
+static const struct evd_profile *deleted_profile(struct evd_call *call, const struct evd_deleted_definition *deleted) {
+    const struct evd_profile profile = {
+        .base = deleted->base, .name = deleted->name, .published_seq = deleted->profile_seq};
+    return evd_arena_copy(evd_call_arena(call), &profile, sizeof profile);
+}
+
 size_t evd_cut_forms(struct evd_call *call, const struct evd_form ***ret_forms) {
-    size_t all = evd_export_scan_all(call, EVD_INDEX_forms, ret_forms), count = 0;
+    const struct evd_form *const *heads;
+    const struct evd_deleted_definition **deleted;
+    size_t live = evd_export_scan_all(call, EVD_INDEX_forms, &heads), count = 0;
+    size_t all = live + evd_deleted_since(call, call->cut.stamp, &deleted);
+    *ret_forms = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form *, all);
     for (size_t i = 0; i < all; i++) {
-        const struct evd_form *form = (*ret_forms)[i];
-        evd_uuid first = evd_form_version_id(call->ids.project, form->base.id, 1);
-        if (form->published_seq > 0 && was_published(call, &form->base, EVD_IN_FORM_VERSION, first))
+        const struct evd_form *form = i < live ? heads[i] : evd_cut_deleted_form(call, deleted[i - live]);
+        if (form != NULL && form->published_seq > 0 &&
+            was_published(call, &form->base, EVD_IN_FORM_VERSION,
+                          evd_form_version_id(call->ids.project, form->base.id, 1)))
             (*ret_forms)[count++] = form;
     }
     qsort(*ret_forms, count, sizeof(void *), compare_ids);
@@ -133,9 +153,13 @@ size_t evd_cut_forms(struct evd_call *call, const struct evd_form ***ret_forms) 
 }
 
 size_t evd_cut_profiles(struct evd_call *call, const struct evd_profile ***ret_profiles) {
-    size_t all = evd_export_scan_all(call, EVD_INDEX_profiles, ret_profiles), count = 0;
+    const struct evd_profile *const *heads;
+    const struct evd_deleted_definition **deleted;
+    size_t live = evd_export_scan_all(call, EVD_INDEX_profiles, &heads), count = 0;
+    size_t all = live + evd_deleted_since(call, call->cut.stamp, &deleted);
+    *ret_profiles = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile *, all);
     for (size_t i = 0; i < all; i++) {
-        const struct evd_profile *profile = (*ret_profiles)[i];
+        const struct evd_profile *profile = i < live ? heads[i] : deleted_profile(call, deleted[i - live]);
         if (profile->published_seq > 0 &&
             was_published(call, &profile->base, EVD_IN_PROFILE_VERSION, evd_profile_version_id(profile, 1)))
             (*ret_profiles)[count++] = profile;

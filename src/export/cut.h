@@ -58,6 +58,9 @@ size_t evd_export_scan_all(struct evd_call *call, enum evd_index_number index, v
 size_t evd_cut_forms(struct evd_call *call, const struct evd_form ***ret_forms);
 size_t evd_cut_profiles(struct evd_call *call, const struct evd_profile ***ret_profiles);
 
+/** The id, name and last version of a published form that was deleted after the cut. Otherwise, and for NULL, NULL. */
+const struct evd_form *evd_cut_deleted_form(struct evd_call *call, const struct evd_deleted_definition *deleted);
+
 /** The last record in the cut, or NULL. `scan` fixes all paths of its index but the last, a rising sequence number. */
 const void *evd_cut_latest(struct evd_call *call, struct evd_scan scan, size_t seq_offset);
 

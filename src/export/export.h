@@ -23,7 +23,8 @@ struct evd_export_entry {
     struct evd_pins pins;
     const struct evd_annotation_revision **revisions; /* by pin */
     struct evd_dataset_session answers;
-    bool left_out; /* its study was removed, a merge superseded it, or it belongs in another file or none */
+    bool left_out;   /* its study was removed, a merge superseded it, or it belongs in another file or none */
+    bool is_dormant; /* the caller may see it, but its study is in no stage of the form */
     const struct evd_gold_snapshot *gold;
     struct evd_name gold_state; /* none in format version 1 */
     int64_t *tally;             /* which of the part's gold counts it adds to; NULL: none */

@@ -17,7 +17,7 @@ struct evd_export_summary {
     struct version_sum {
         int64_t sessions, answers;
     } * versions; /* by form version */
-    int64_t studies, sessions, answers;
+    int64_t studies, sessions, dormant_sessions, answers;
     evd_uuid last_study;
     struct evd_uuid_map primaries; /* counted studies that may have sessions under other ids */
     evd_stamp largest;
@@ -105,6 +105,7 @@ static void walk(struct evd_call *call, struct evd_export *export, struct evd_ex
                  struct evd_buffer *out) {
     while (page->written < page->count) {
         const struct evd_export_entry *entry = &page->entries[page->written];
+        export->summary->dormant_sessions += entry->is_dormant;
         if (!entry->left_out) {
             count(call, export->summary, entry);
             digest(export, entry, out);
@@ -192,6 +193,7 @@ static void show(struct evd_call *call, const struct evd_export *export, struct 
         .reviewers = (int64_t)summary->reviewer_count,
         .sessions = summary->sessions,
         .answers = summary->answers,
+        .dormant_sessions = summary->dormant_sessions,
         .gold = export->part->gold};
     show_files(export, evd_call_arena(call), &manifest);
     show_versions(export, evd_call_arena(call), &manifest);

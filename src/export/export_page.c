@@ -18,6 +18,12 @@ static void read_first(struct evd_call *call, evd_uuid form) {
     struct evd_export_page *page = call->state;
     EVD_WANT(call, FORM, form, &page->form);
     evd_reader_fetch(call);
+    if (page->form == NULL) {
+        const struct evd_deleted_definition *deleted;
+        EVD_WANT(call, DELETED_DEFINITION, form, &deleted);
+        evd_reader_fetch(call);
+        page->form = evd_cut_deleted_form(call, deleted);
+    }
     if (page->form != NULL) want_version(call, form, page->form->published_seq);
 }
 
@@ -138,9 +144,11 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
         page->corrupt = entry->study == NULL || entry->version == NULL || entry->version->pin_count < 0 ||
                         entry->version->pin_count > EVD_LIMIT_PINS;
         if (page->corrupt) return;
-        if (!export->part->is_gold)
-            entry->left_out = !follow_merges(call, export, entry) || is_blinded(call, page, entry) ||
-                              is_dormant(call, page, entry) != export->part->is_dormant;
+        if (!export->part->is_gold) {
+            bool is_visible = follow_merges(call, export, entry) && !is_blinded(call, page, entry);
+            entry->is_dormant = is_visible && is_dormant(call, page, entry);
+            entry->left_out = !is_visible || entry->is_dormant != export->part->is_dormant;
+        }
         if (entry->left_out) continue;
         pins += entry->version->pin_count;
         if (i == 0 || pins <= EVD_LIMIT_EXPORT_PINS) continue;

@@ -22,24 +22,13 @@ struct evd_study_screening {
     evd_uuid viewer;
 };
 
-static const struct evd_screening_outcome *outcome_at_cut(struct evd_call *call, const struct evd_study *study,
-                                                          evd_uuid profile) {
-    const struct evd_screening_outcome *current = evd_screening_find(study, profile)->outcome;
-    if (current == NULL || evd_cut_holds(call, &study->base)) return current;
-    struct evd_value key[] = {{.kind = EVD_VALUE_UUID, .uuid = study->base.id},
-                              {.kind = EVD_VALUE_UUID, .uuid = profile}};
-    struct evd_scan scan = {.index = EVD_INDEX_outcome_versions, .equal = key, .equal_count = 2};
-    const struct evd_outcome_version *version = evd_cut_latest(call, scan, offsetof(struct evd_outcome_version, seq));
-    return version == NULL ? NULL : version->outcome;
-}
-
 /* Returns the number of decisions that they cite. */
 static size_t read_outcomes(struct evd_call *call, const struct evd_study_export_page *page,
                             const struct evd_study_entry *entry) {
     size_t total = 0;
     for (size_t i = 0; entry->is_exported && i < page->profile_count; i++) {
         struct evd_study_screening *screening = &entry->screenings[i];
-        screening->outcome = outcome_at_cut(call, entry->study, page->profiles[i]->base.id);
+        screening->outcome = evd_outcome_at(call, entry->study, page->profiles[i]->base.id, call->cut.stamp);
         if (screening->outcome == NULL) continue;
         const struct evd_profile_summary *now = evd_screening_find(entry->study, page->profiles[i]->base.id);
         screening->is_blinded = evd_screening_blinds(call->membership, now, call->caller) &&

@@ -89,6 +89,18 @@ struct evd_outcome evd_bound_stages_refuse(const struct evd_call *call, const st
                                 .detail = EVD_TEXT("This would change a completed stage. Reopen the stage first.")};
 }
 
+struct evd_outcome evd_chain_refuse_gap(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid stage,
+                                        const struct evd_settings_version *after) {
+    const struct evd_stage_rules *dependent = evd_chain_dependent(workflow, stage, after);
+    if (dependent == NULL) return evd_ok();
+    return (struct evd_outcome){.code = EVD_IN_USE,
+                                .detail = evd_text_print(evd_call_arena(call),
+                                                         "The stage \"" EVD_TEXT_FMT
+                                                         "\" requires an inclusion under this stage's profile, "
+                                                         "which no other stage uses. Change that requirement first.",
+                                                         EVD_TEXT_ARG(dependent->stage->name))};
+}
+
 struct evd_outcome evd_arrivals_refuse(const struct evd_workflow *workflow) {
     for (size_t i = 0; workflow != NULL && i < workflow->count; i++)
         if (workflow->stages[i].stage->status.value == EVD_STAGE_STATUS_COMPLETING) return evd_outcome_of(EVD_FENCED);

@@ -7,6 +7,8 @@
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/merge.h"
 
+enum { USUAL_DELETIONS = 16 };
+
 const void *evd_latest_at(struct evd_call *call, struct evd_scan scan, size_t seq_offset, evd_stamp stamp) {
     struct evd_value seq = {.kind = EVD_VALUE_I64};
     scan.descending = true;
@@ -63,28 +65,39 @@ const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const 
     return version == NULL ? NULL : version->outcome;
 }
 
-static void want_settings(struct evd_call *call, struct evd_stage_rules *rules, int64_t seq) {
-    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, rules->stage->base.id, seq),
-             &rules->settings);
+size_t evd_deleted_since(struct evd_call *call, evd_stamp stamp, const struct evd_deleted_definition ***ret_deleted) {
+    const struct evd_scan scan = {.all_of = EVD_IN_DELETED_DEFINITION, .limit = USUAL_DELETIONS};
+    size_t all = evd_reader_scan_all(call, scan, ret_deleted), count = 0;
+    for (size_t i = 0; i < all; i++)
+        if ((*ret_deleted)[i]->base.stamp > stamp) (*ret_deleted)[count++] = (*ret_deleted)[i];
+    return count;
+}
+
+static void want_settings(struct evd_call *call, struct evd_stage_rules *rules, evd_uuid stage, int64_t seq) {
+    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage, seq), &rules->settings);
 }
 
 const struct evd_workflow *evd_workflow_at(struct evd_call *call, evd_stamp stamp) {
     struct evd_workflow *workflow = EVD_NEW(evd_call_arena(call), struct evd_workflow);
     const struct evd_stage *const *stages;
+    const struct evd_deleted_definition **deleted;
     evd_reader_fetch(call);
-    size_t count = evd_reader_scan_all(
+    size_t live = evd_reader_scan_all(
         call, (struct evd_scan){.index = EVD_INDEX_stages, .limit = EVD_LIMIT_PAGE_DEFAULT}, &stages);
+    size_t count = live + evd_deleted_since(call, stamp, &deleted);
     workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
     for (size_t i = 0; i < count; i++) {
-        workflow->stages[i].stage = stages[i];
-        want_settings(call, &workflow->stages[i], stages[i]->settings_seq);
+        if (i < live)
+            want_settings(call, &workflow->stages[i], stages[i]->base.id, stages[i]->settings_seq);
+        else if (deleted[i - live]->settings_seq > 0)
+            want_settings(call, &workflow->stages[i], deleted[i - live]->base.id, deleted[i - live]->settings_seq);
         if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
         struct evd_stage_rules *rules = &workflow->stages[i];
         while (rules->settings != NULL && rules->settings->base.stamp > stamp) {
-            want_settings(call, rules, rules->settings->seq - 1);
+            want_settings(call, rules, rules->settings->stage, rules->settings->seq - 1);
             evd_reader_fetch(call);
         }
         if (rules->settings != NULL) workflow->stages[workflow->count++] = *rules;

@@ -195,6 +195,20 @@ void evd_pool_entry_write(struct evd_call *call, const struct evd_pool_entry *st
     EVD_PUT_RECORD(call, pool_entry, entry);
 }
 
+/* By its stored outcomes: a profile that was published since may evaluate the same votes differently. */
+static bool was_in_stage(const struct evd_stage_rules *rules, const struct evd_study *before, struct evd_arena *arena) {
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, before, arena);
+    if (facts.is_gone) return false;
+    const struct evd_canonical_summary *summary = evd_summary_of(before);
+    facts.included_by = (struct evd_uuids){0};
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_profile_summary *entry = &summary->profiles.items[i];
+        if (entry->outcome != NULL && entry->outcome->final.value == EVD_SCREENING_INCLUDED)
+            EVD_LIST_PUT(arena, facts.included_by, NULL, &entry->profile);
+    }
+    return evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena));
+}
+
 /* before: NULL for a new study. */
 static void notify_arrivals(struct evd_call *call, const struct evd_workflow *workflow, const struct evd_study *before,
                             const struct evd_study *after) {
@@ -202,7 +216,7 @@ static void notify_arrivals(struct evd_call *call, const struct evd_workflow *wo
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
         if (rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED && evd_arrival_brings_work(rules, after, arena) &&
-            !evd_position_counts(evd_study_stage_position(rules, before, arena)))
+            !was_in_stage(rules, before, arena))
             evd_notify_arrivals(call, rules->stage);
     }
 }

@@ -492,7 +492,8 @@ static void pin_exports(void) {
     for (size_t i = 0; i < count; i++)
         if (strstr(table[i]->path, "/exports/") != NULL)
             pin_view(table[i], session_ids(&house), house.admin,
-                     "get membership 1\nscan study 2\nscan form 2\nscan profile 0\nscan stage 2\n");
+                     "get membership 1\nscan study 2\nscan form 2\nscan profile 0\nscan stage 2\nscan "
+                     "deletedDefinition 0\n");
     pin_view(&evd_command_verify_project, session_ids(&house), house.admin,
              "get membership 1\nscan form 1\nget formVersion 1\nget stage 1\nget settingsVersion 1\n");
 }

@@ -120,6 +120,7 @@ START_TEST(completion_sees_a_Save_that_was_in_flight) {
     scripted_before_commit(house.script, complete_stage_meanwhile, NULL);
     ck_assert_int_eq(submit(&evd_command_save, 1, save_body(&house, NULL, 1, 1, "a")), EVD_OK);
     ck_assert_int_eq(submit(&evd_command_add_studies, 0, json_of("{'studies':[{'title':'New'}]}")), EVD_FENCED);
+    ck_assert_int_eq(submit(&evd_command_set_retrieval, 0, json_of("{'status':'retrieved'}")), EVD_FENCED);
     expect_refusal("NotReady");
     end();
 }

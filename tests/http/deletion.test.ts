@@ -4,7 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { asOperator, newKey } from './support/caller.js';
+import { archive } from './support/archive.js';
 import { Daemon } from './support/daemon.js';
+import { Extraction } from './support/extraction.js';
 import { ctl } from './support/locks.js';
 import { operate, read } from './support/merging.js';
 import { Review } from './support/review.js';
@@ -68,13 +70,34 @@ test('a vote, a draft or a claim keeps its stage, profile and form, which stay u
   await verified(review);
 });
 
-test('the last stage of a required profile cannot be deleted', async () => {
+test('the last stage of a required profile cannot be deleted, or drop that profile', async () => {
   const review = await Review.ready(daemon, 1), { admin, path } = review, fullText = await Screening.add(review, single);
   const twin = await body(admin.post(`${path}/stages`, { name: 'Twin', profileId: fullText.profile }));
   const later = await body(admin.post(`${path}/stages`, { name: 'Later', formId: review.form, requiresInclude: fullText.profile }));
   assert.equal(await remove(review, `stages/${twin.id}`), 'succeeded');
   assert.match(String((await admin.refused('InUse', 'DELETE', fullText.path))['detail']), /"Later" requires an inclusion/);
+  const other = await Screening.add(review, single), settings = `${fullText.path}/settings`;
+  for (const change of [{ clear: ['profileId'] }, { profileId: other.profile }])
+    assert.match(String((await admin.refused('InUse', 'POST', settings, { body: { baseVersion: 1, ...change } }))['detail']), /"Later" requires/);
+  await admin.refused('InUse', 'POST', `${other.path}/settings`, { body: { baseVersion: 1, clear: ['profileId'], requiresInclude: other.profile } });
+  await operate(review, `stages/${fullText.stage}/settings`, { baseVersion: 1, maxUnfinishedStudies: 2 });
   assert.deepEqual([await remove(review, `stages/${later.id}`), await remove(review, `stages/${fullText.stage}`)], ['succeeded', 'succeeded']);
+});
+
+test('deleting a stage, profile or form leaves earlier exports as they were', async () => {
+  const made = await Extraction.done(daemon, 2), { review } = made, { admin, path } = review;
+  await made.vote(1, 'exclude');
+  const unchained = await body(admin.post(`${path}/stages`, { name: 'Unchained', formId: review.form }));
+  const spare = await review.addForm(), screening = await Screening.add(review, single);
+  const before = await archive(review), asOf = ['--as-of', before.manifest.cut.asOf], released = [...asOf, '--format-version', '1'];
+  const { versioned } = await archive(review, ...released);
+  for (const target of [`stages/${unchained.id}`, `stages/${screening.stage}`, `profiles/${screening.profile}`, `stages/${spare.stage}`, `forms/${spare.form}`])
+    assert.equal(await remove(review, target), 'succeeded');
+  assert.deepEqual([(await archive(review, ...asOf)).versioned, (await archive(review, ...released)).versioned], [before.versioned, versioned]);
+  const now = await archive(review), { manifest } = now;
+  assert.deepEqual([before.cells('answers.csv', 'study/id').length, now.cells('answers.csv', 'study/id').length], [4, 2]);
+  assert.deepEqual([before.manifest.forms.length, before.manifest.profiles.length, manifest.forms.length, manifest.profiles.length], [2, 3, 1, 2]);
+  await admin.refused('NotFound', 'GET', `${path}/forms/${spare.form}/exports/answers.csv`);
 });
 
 test('an archived project is listed as such, and its deletion survives SIGKILL', async () => {

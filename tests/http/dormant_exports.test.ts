@@ -55,8 +55,8 @@ test('answers leave out a study that left the review, and review.zip keeps them 
   await made.vote(2, 'exclude', made.fullTexts);
   await made.markNotRetrieved(3);
   assert.deepEqual([await titles(), await titles('?formatVersion=1'), await titles(`?asOf=${asOf}`)], ['00', '00112233', '00112233']);
-  const { studies, sessions } = await body(review.admin.get(`${review.path}/${exports}/manifest.json`));
-  assert.deepEqual([studies, sessions], [1, 2]);
+  const { studies, sessions, dormantSessions } = await body(review.admin.get(`${review.path}/${exports}/manifest.json`));
+  assert.deepEqual([studies, sessions, dormantSessions], [1, 2, 6]);
   const zip = await archive(review), released = await archive(review, '--format-version', '1');
   assert.deepEqual(zip.cells('answers.csv', 'study/id'), [review.studies[0], review.studies[0]]);
   for (const [suffix, column] of [['.csv', 'n'], ['-long.csv', 'answer/value']] as const) {

@@ -68,6 +68,7 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
   for (const [at, state] of expected.entries()) assert.equal((await body(review.admin.get(`${made.task(at)}/gold`))).state, state);
   for (const name of ['answers.csv', 'answers-long.csv', 'series.csv']) assert.match(await made.file(name), /^[^\r]*,gold\/state\r/);
 
+  assert.deepEqual((await read(review, `/forms/${review.form}/tasks`)).items.map((task: { title: string }) => task.title).sort(), ['1', '4', '6']);
   for (const at of [1, 4, 6]) await reconcile(review.admin, made.task(at), choose({}));
   assert.deepEqual(parseRecords(await made.file('answers.csv')).filter(row => row['gold/state'] === 'current').map(row => `${row['study/title']} ${row['n']} ${row['design']}`).sort(),
     ['0 100 rct', '1 10 rct', '4 100 rct', '5 100 rct', '6 100 cohort']);

@@ -107,6 +107,8 @@ test('a batch hides no conflict from completion, and opening all studies ends ba
   await body(admin.post(`${screening.path}/batches`, { planVersion: 0, studies: [opened] }));
   const { blockers, belowTarget, unopened: count } = await readiness();
   assert.deepEqual([blockers, belowTarget, count], [[{ kind: 'conflict', studyId: disputed }], 1, 1]);
+  const inState = async (state: string) => (await body(admin.get(`${review.path}/studies?stage=${screening.stage}&state=${state}`))).items.map(({ id }: { id: string }) => id);
+  assert.deepEqual([await inState('untouched'), await inState('inProgress')], [[opened], [disputed]]);
   await body(screening.decide(ada, opened, 'include'));
   assert.equal((await screening.next(ada)).reason, 'needsOthers');
 
@@ -159,6 +161,17 @@ test('a conflict or a task that returns to a completed stage is an arrival', asy
   assert.deepEqual([(await chain.readiness(fullText.path)).arrivals, (await chain.readiness()).arrivals], [1, 1]);
   await until('a notice for each stage', async () => (await body(admin.get(`${review.path}/inbox`))).items
     .filter((notice: Schemas['NoticeView']) => notice.arrivals).length === 2);
+});
+
+test('administrators hear of studies that a publication brings into a completed stage', async () => {
+  const chain = await Chain.ready(daemon, 1, 'dual'), { review, fullText } = chain, { admin } = review;
+  const profile = `${review.path}/profiles/${fullText.profile}`, version = async () => (await body(admin.get(profile))).version;
+  await chain.include(review.studies[0]!);
+  await body(admin.finish(`${chain.extraction}/complete`, { body: {} }));
+  await body(admin.post(`${profile}/draft`, { baseVersion: await version(), definition: single }));
+  await body(admin.post(`${profile}/publications`, { baseVersion: await version() }));
+  await until('the notice', async () => (await body(admin.get(`${review.path}/inbox`))).items.some((notice: Schemas['NoticeView']) => notice.arrivals));
+  assert.equal((await chain.readiness()).arrivals, 1);
 });
 
 test('gold whose reviewers withdrew blocks completion until it is retracted', async () => {

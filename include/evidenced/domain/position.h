@@ -80,4 +80,11 @@ const char *evd_position_name(enum evd_position position);
 bool evd_chain_contains(const struct evd_workflow *workflow, const struct evd_settings_version *settings,
                         evd_uuid profile, struct evd_arena *arena);
 
+/**
+ * A stage that would require a profile which no stage uses any more, if `stage` got the settings `after` (NULL: if it
+ * were deleted). It would lose the chain above that profile. NULL when there is none.
+ */
+const struct evd_stage_rules *evd_chain_dependent(const struct evd_workflow *workflow, evd_uuid stage,
+                                                  const struct evd_settings_version *after);
+
 #endif

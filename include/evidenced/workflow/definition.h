@@ -75,6 +75,10 @@ struct evd_outcome evd_bound_stages_refuse(const struct evd_call *call, const st
 /** For commands that add studies: Fenced while a stage is Completing. NULL is fine. */
 struct evd_outcome evd_arrivals_refuse(const struct evd_workflow *workflow);
 
+/** InUse if the stage's new settings (NULL: its deletion) would leave a gap in a chain: see evd_chain_dependent. */
+struct evd_outcome evd_chain_refuse_gap(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid stage,
+                                        const struct evd_settings_version *after);
+
 /** Begin the operation that drains, releases its fence on that head if it has one, and re-evaluates the studies. */
 const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head);
 

@@ -24,7 +24,10 @@ struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_for
 const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const struct evd_study *study,
                                                    evd_uuid profile, evd_stamp stamp);
 
-/** The stages that existed, each with only its `stage` and the `settings` of that time. Batches are left out. */
+/** The stages, profiles and forms that were deleted after the stamp. Returns the count. */
+size_t evd_deleted_since(struct evd_call *call, evd_stamp stamp, const struct evd_deleted_definition ***ret_deleted);
+
+/** The stages that existed, each with only the `settings` of that time. Batches are left out. */
 const struct evd_workflow *evd_workflow_at(struct evd_call *call, evd_stamp stamp);
 
 /** The study's facts for that workflow. */

@@ -138,7 +138,7 @@ static void request_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_request_change = {
     CHANGE_COMMAND("RequestChange", "/stages/{stage}/change-requests", request_change_request),
-    .outcomes = EVD_OUTCOMES(REQUESTED_OUTCOMES),
+    .outcomes = EVD_OUTCOMES(REQUESTED_OUTCOMES, EVD_IN_USE),
     .read = request_read,
     .refuse = request_refuse,
     .derive = request_derive,
@@ -257,7 +257,7 @@ static void approve_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_approve_change = {
     EVD_DEFINITION_COMMAND("ApproveChange", "/change-requests/{change}/approve", decide_change_request, record_receipt),
-    .outcomes = EVD_OUTCOMES(EVD_ALREADY_DECIDED, REQUESTED_OUTCOMES),
+    .outcomes = EVD_OUTCOMES(EVD_ALREADY_DECIDED, REQUESTED_OUTCOMES, EVD_IN_USE),
     .read = approve_read,
     .refuse = approve_refuse,
     .derive = approve_derive,

@@ -1,6 +1,6 @@
 /*
  * Deleting an unused stage, profile or form: fence, drain, look for work that names it, then delete its head.
- * Its immutable versions stay, because the audit trail refers to them.
+ * Its immutable versions stay, because the audit trail and exports of earlier times refer to them.
  */
 #include "evidenced/workflow/definition.h"
 
@@ -28,20 +28,6 @@ static bool has_entry(struct evd_call *call, enum evd_index_number index, evd_uu
     return count > 0;
 }
 
-/* A stage that requires a profile which only this stage uses, and would lose the chain above it. Or NULL. */
-static const struct evd_stage *dependent_of(const struct evd_workflow *workflow, evd_uuid stage) {
-    const struct evd_stage_rules *own = evd_workflow_stage(workflow, stage);
-    const struct evd_stage *dependent = NULL;
-    if (own == NULL || evd_uuid_is_nil(own->settings->profile)) return NULL;
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_stage_rules *other = &workflow->stages[i];
-        if (other == own) continue;
-        if (evd_uuid_equal(other->settings->profile, own->settings->profile)) return NULL;
-        if (evd_uuid_equal(other->settings->requires_include, own->settings->profile)) dependent = other->stage;
-    }
-    return dependent;
-}
-
 static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_workflow *workflow,
                                        const struct evd_stage *stage) {
     const struct evd_ownership *ownership;
@@ -53,13 +39,7 @@ static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_w
     if (has_entry(call, EVD_INDEX_pool_events, stage->base.id))
         return in_use("Studies were opened, granted or released in this stage, and its pool ledger is permanent.");
     if (has_entry(call, EVD_INDEX_change_requests, stage->base.id)) return in_use("This stage has change requests.");
-    const struct evd_stage *dependent = dependent_of(workflow, stage->base.id);
-    if (dependent == NULL) return evd_ok();
-    return in_use(evd_text_print(evd_call_arena(call),
-                                 "The stage \"" EVD_TEXT_FMT
-                                 "\" requires an inclusion in this one. Change or delete that stage first.",
-                                 EVD_TEXT_ARG(dependent->name))
-                      .bytes);
+    return evd_chain_refuse_gap(call, workflow, stage->base.id, NULL);
 }
 
 static struct evd_outcome use_by_stages(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid id) {
@@ -151,9 +131,23 @@ static struct evd_outcome delete_refuse(struct evd_call *call, struct evd_phase_
     return evd_outcome_of(bound_form(target) != NULL && bound_form(target)->fence != NULL ? EVD_FENCED : EVD_OK);
 }
 
+static struct evd_deleted_definition remains_of(const struct evd_head *head) {
+    const struct evd_record base = {.id = head->record->id};
+    if (head->stage != NULL)
+        return (struct evd_deleted_definition){
+            .base = base, .name = head->stage->name, .settings_seq = head->stage->settings_seq};
+    if (head->form != NULL)
+        return (struct evd_deleted_definition){
+            .base = base, .name = head->form->name, .form_seq = head->form->published_seq};
+    return (struct evd_deleted_definition){
+        .base = base, .name = head->profile->name, .profile_seq = head->profile->published_seq};
+}
+
 static bool delete_head(struct evd_call *call, struct evd_phase_step *step) {
     const struct target *target = step->reads;
     const struct evd_head *head = target->head;
+    struct evd_deleted_definition remains = remains_of(head);
+    EVD_INSERT_RECORD(call, deleted_definition, &remains);
     if (bound_form(target) != NULL) evd_form_unbind(call, bound_form(target), head->record->id);
     if (head->stage != NULL) EVD_DELETE_RECORD(call, stage, head->stage);
     if (head->profile != NULL) EVD_DELETE_RECORD(call, profile, head->profile);

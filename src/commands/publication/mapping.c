@@ -1,10 +1,12 @@
 /*
  * Option mapping writes a derived revision for each answer that chose a removed option. The session keeps the revision
  * its reviewer saved, which now reads as outdated; the reviewer accepts the mapped one with Upgrade and Fix.
+ * Gold keeps the removed option too, and its task is reopened.
  */
 #include "commands/publication/publication.h"
 #include "evidenced/domain/answer.h"
 #include "evidenced/domain/form_change.h"
+#include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
 
 enum { SESSIONS = 50, USUAL_ANSWERS = 2000 }; /* of one step; a single session may have more answers */
@@ -12,26 +14,38 @@ enum { SESSIONS = 50, USUAL_ANSWERS = 2000 }; /* of one step; a single session m
 struct pinned_answer {
     const struct evd_annotation_revision *revision;
     const struct evd_annotation_head *head; /* read only when its question has a mapping */
+    size_t owner;                           /* the index of its session or gold head in the step */
 };
 
 struct batch {
     struct pinned_answer *answers;
     size_t count;
+    const struct evd_study_update *updates; /* of the studies whose gold has a mapped option */
+    size_t update_count;
 };
+
+/* The id of the pin map of a session or a gold head, or nil if it is another form's. */
+static evd_uuid pin_map_of(const struct evd_phase_step *step, size_t at, evd_uuid form) {
+    const struct evd_gold_head *gold = step->records[at];
+    const struct evd_form_session *session = step->records[at];
+    if (step->scan.index == EVD_INDEX_gold_heads)
+        return evd_uuid_equal(gold->form, form) ? gold->snapshot : evd_uuid_nil();
+    return evd_uuid_equal(session->form, form) ? session->current_version : evd_uuid_nil();
+}
 
 static void read_revisions(struct evd_call *call, struct evd_phase_step *step, evd_uuid form, struct batch *batch) {
     const struct evd_pin_map *maps[SESSIONS] = {0};
-    for (size_t i = 0; i < step->count; i++) {
-        const struct evd_form_session *session = step->records[i];
-        if (evd_uuid_equal(session->form, form)) EVD_WANT(call, PIN_MAP, session->current_version, &maps[i]);
-    }
+    for (size_t i = 0; i < step->count; i++)
+        EVD_WANT(call, PIN_MAP, pin_map_of(step, i, form), &maps[i]);
     evd_reader_fetch(call);
     batch->answers = EVD_NEW_ARRAY(evd_call_arena(call), struct pinned_answer, EVD_LIMIT_PINS + USUAL_ANSWERS);
     for (size_t i = 0; i < step->count; i++) {
         struct evd_pins pins;
         if (maps[i] == NULL || !evd_pins_unpack(maps[i]->pins, &pins)) continue;
-        for (size_t at = 0; at < pins.count; at++)
+        for (size_t at = 0; at < pins.count; at++) {
+            batch->answers[batch->count].owner = i;
             EVD_WANT(call, ANNOTATION_REVISION, pins.items[at].revision, &batch->answers[batch->count++].revision);
+        }
         if (batch->count >= USUAL_ANSWERS) step->count = i + 1;
     }
     evd_reader_fetch(call);
@@ -84,4 +98,44 @@ bool evd_mapping_apply(struct evd_call *call, struct evd_phase_step *step) {
         changed++;
     }
     return evd_sweep_advance(call, step, changed, 0);
+}
+
+void evd_mapped_gold_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_definition_change *change = step->state;
+    struct evd_option_mappings mappings = {change->mappings.items, change->mappings.count};
+    if (mappings.count == 0) return;
+    struct batch *batch = EVD_PHASE_READS(call, step, batch);
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, SESSIONS);
+    evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_gold_heads, .limit = SESSIONS});
+    read_revisions(call, step, change->head, batch);
+    for (const struct pinned_answer *answer = batch->answers; answer < batch->answers + batch->count; answer++) {
+        if (answer->revision == NULL) continue;
+        const struct evd_gold_head *gold = step->records[answer->owner];
+        struct evd_answer_value value = answer->revision->value;
+        if (evd_option_mappings_apply(mappings, answer->revision->question, &value, evd_call_arena(call)))
+            EVD_WANT(call, STUDY, gold->study, &studies[answer->owner]);
+    }
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    for (size_t i = 0; i < step->count; i++)
+        if (studies[i] != NULL && !evd_uuid_is_nil(evd_task_find(studies[i], change->head)->settled_for))
+            studies[batch->update_count++] = studies[i];
+    batch->updates = evd_study_updates_read(call, workflow, studies, batch->update_count);
+}
+
+bool evd_mapped_gold_reopen(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_definition_change *change = step->state;
+    const struct batch *batch = step->reads;
+    size_t deferred = 0;
+    if (batch == NULL) return true;
+    for (size_t i = 0; i < batch->update_count; i++) {
+        const struct evd_study_update *update = &batch->updates[i];
+        if (update->before->bulk_lock != NULL) {
+            deferred++;
+            continue;
+        }
+        evd_task_change(update->study, change->head, evd_call_arena(call))->settled_for = evd_uuid_nil();
+        update->study->maintenance_sequence++;
+        evd_study_update_write(call, update);
+    }
+    return evd_sweep_advance(call, step, 0, deferred);
 }

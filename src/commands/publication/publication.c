@@ -82,5 +82,7 @@ const struct evd_operation_plan evd_plan_publication = {
                    {EVD_PHASE_SWEEPING, .read = evd_studies_sweep_read, .derive = evd_studies_reevaluate},
                    {EVD_PHASE_APPLYING, .read = evd_change_head_read, .derive = resume_admission},
                    {EVD_PHASE_SWEEPING, .read = evd_mapping_read, .derive = evd_mapping_apply},
-                   {EVD_PHASE_REPORTING, .read = evd_impact_read, .derive = evd_impact_count}),
+                   {EVD_PHASE_REPORTING, .read = evd_impact_read, .derive = evd_impact_count},
+                   /* Last, because a running operation of an earlier release stores the number of its phase. */
+                   {EVD_PHASE_SWEEPING, .read = evd_mapped_gold_read, .derive = evd_mapped_gold_reopen}),
 };

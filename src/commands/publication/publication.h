@@ -60,4 +60,8 @@ bool evd_impact_count(struct evd_call *call, struct evd_phase_step *step);
 void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step);
 bool evd_mapping_apply(struct evd_call *call, struct evd_phase_step *step);
 
+/** The phase that reopens the tasks whose gold has a mapped option. */
+void evd_mapped_gold_read(struct evd_call *call, struct evd_phase_step *step);
+bool evd_mapped_gold_reopen(struct evd_call *call, struct evd_phase_step *step);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include "commands/support.h"
 #include "evidenced/domain/study.h"
+#include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -61,7 +62,7 @@ static struct evd_outcome retrieval_refuse(struct evd_call *call) {
         return (struct evd_outcome){.code = EVD_STALE_BASE,
                                     .detail = EVD_TEXT("`baseStatus` is not the study's current retrieval status."),
                                     .members = EVD_TEXT("\"base\":\"retrieval\"")};
-    return evd_ok();
+    return evd_arrivals_refuse(update->workflow);
 }
 
 static void retrieval_derive(struct evd_call *call) {
@@ -77,7 +78,7 @@ const struct evd_command evd_command_set_retrieval = {
                    retrieval_request),
     .scope = EVD_WRITES_STUDY,
     .lanes = evd_lane_of_study,
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED),
     .read = retrieval_read,
     .refuse = retrieval_refuse,
     .derive = retrieval_derive,

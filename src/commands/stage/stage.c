@@ -216,6 +216,8 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     if (change->clears_unknown_member) return evd_invalid(call, "/clear", EVD_ERROR_NOT_CLEARABLE);
     struct evd_outcome outcome = evd_bulk_lock_refuse_project(call);
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
+    if (outcome.code == EVD_OK)
+        outcome = evd_chain_refuse_gap(call, change->workflow, stage->base.id, &change->settings);
     return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
 }
 
@@ -239,8 +241,8 @@ static void publish_derive(struct evd_call *call) {
 const struct evd_command evd_command_publish_stage_settings = {
     EVD_DEFINITION_COMMAND("PublishStageSettings", "/stages/{stage}/settings", stage_settings_request, operation_view),
     .commit = EVD_COMMIT_OPERATION,
-    .outcomes =
-        EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_VALIDATION_FAILED,
+                             EVD_SIZE_LIMIT_EXCEEDED, EVD_IN_USE),
     .read = publish_read,
     .refuse = publish_refuse,
     .derive = publish_derive,

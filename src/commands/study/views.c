@@ -4,6 +4,7 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/draft.h"
+#include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/standing.h"
 #include "evidenced/domain/study.h"
@@ -228,7 +229,7 @@ static const struct evd_study *study_at(const struct evd_page_scan *page, size_t
     return (const struct evd_study *)page->records[at];
 }
 
-/* None for a study outside the stage's pool. */
+/* None for a study outside the stage, and for an untouched one that no batch names. */
 static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
     const struct list_studies *state = call->state;
     const struct evd_stage_rules *rules = state->rules;
@@ -237,7 +238,8 @@ static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
     const struct evd_form_summary *form = evd_summary_find(summary, rules->settings->form);
     const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
     int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
-    if (!evd_stage_holds(rules, study, evd_call_arena(call))) return EVD_NONE_OF_pool_state;
+    enum evd_position position = evd_study_stage_position(rules, study, evd_call_arena(call));
+    if (!evd_position_counts(position)) return EVD_NONE_OF_pool_state;
     const struct evd_profile_summary *screening = evd_screening_find(study, rules->settings->profile);
     if (evd_screening_blinds(call->membership, screening, call->caller))
         return rules->form == NULL && evd_screening_has_planned_votes(screening, rules->profile) ? EVD_POOL_READY
@@ -250,7 +252,8 @@ static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
                  (state->drafts[at] != NULL && evd_draft_places(state->drafts[at]->content) > 0);
     for (size_t i = 0; i < summary->claims.count; i++)
         begun |= evd_uuid_equal(summary->claims.items[i].route_stage, call->page.stage);
-    return begun ? EVD_POOL_IN_PROGRESS : EVD_POOL_UNTOUCHED;
+    if (begun) return EVD_POOL_IN_PROGRESS;
+    return position == EVD_POSITION_OPEN ? EVD_POOL_UNTOUCHED : EVD_NONE_OF_pool_state;
 }
 
 static void list_derive(struct evd_call *call) {

@@ -78,6 +78,7 @@ static const struct {
     {123, "flowChunk"},
     {124, "importedFile"},
     {150, "projectDeletion"},
+    {109, "deletedDefinition"},
     {100, "ownership"},
     {101, "externalWrite"},
     {102, "externalId"},
