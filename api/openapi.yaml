@@ -30236,6 +30236,13 @@ components:
         - `targetNotAllowed`: Only a reference question has a target unit.
         - `cycle`: This question's parents or units form a cycle.
         - `tooDeep`: The limit is 10 levels of nested questions.
+        - `measureNotAllowed`: A question of this kind cannot measure this.
+        - `measureOutsideArm`: This must be asked for each arm: repeat it under the question that lists the arms.
+        - `measureTargetNotArm`: This must refer to the question that lists the arms.
+        - `measureWithoutMean`: A standard deviation or standard error needs a question for the mean beside it.
+        - `measureRepeated`: Another question beside this one measures the same.
+        - `biasApart`: All risk-of-bias judgements of a form must repeat together, or not at all.
+        - `unknownJudgement`: A risk-of-bias option is Low, Some concerns, Unclear, Moderate, High, Serious, Critical or No information.
         - `unknownQuestion`: This question is not in the form.
         - `wrongPath`: This question is not asked at this path.
         - `malformedElement`: The id of an instance is a UUID in lower case.
@@ -30391,6 +30398,13 @@ components:
         - targetNotAllowed
         - cycle
         - tooDeep
+        - measureNotAllowed
+        - measureOutsideArm
+        - measureTargetNotArm
+        - measureWithoutMean
+        - measureRepeated
+        - biasApart
+        - unknownJudgement
         - unknownQuestion
         - wrongPath
         - malformedElement
@@ -33572,6 +33586,39 @@ components:
         canCreateProjects:
           type: boolean
           description: Whether the token allows CreateProject.
+    Measure:
+      type: string
+      description: What a question measures.
+      enum:
+        - arm
+        - control
+        - outcome
+        - time
+        - participants
+        - events
+        - mean
+        - sd
+        - se
+        - biasDomain
+        - biasOverall
+    MeasureOrNull:
+      type:
+        - string
+        - "null"
+      description: What a question measures.
+      enum:
+        - arm
+        - control
+        - outcome
+        - time
+        - participants
+        - events
+        - mean
+        - sd
+        - se
+        - biasDomain
+        - biasOverall
+        - null
     MemberBaseOrNull:
       type:
         - object
@@ -35977,6 +36024,10 @@ components:
           type: boolean
           description: Share the answer with another form's question of the same id, kind and option ids even if the labels
             differ. Read at the question's first publication only.
+        measures:
+          $ref: "#/components/schemas/Measure"
+          description: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest
+            published version, and applies to earlier answers too.
     QuestionChange:
       type: object
       description: One question that differs.
@@ -36107,6 +36158,10 @@ components:
             - "null"
           description: Share the answer with another form's question of the same id, kind and option ids even if the labels
             differ. Read at the question's first publication only.
+        measures:
+          $ref: "#/components/schemas/MeasureOrNull"
+          description: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest
+            published version, and applies to earlier answers too.
       additionalProperties: false
     QuestionKind:
       type: string

@@ -65,6 +65,10 @@ enum evd_question_reach {
 void evd_question_frames_init(struct evd_question_frames *frames, const struct evd_question_index *index,
                               const struct evd_question_tree *tree, struct evd_arena *arena);
 
+/** The part of evd_definition_check that concerns `measures`. */
+void evd_measures_check(const struct evd_question_index *index, const struct evd_question_frames *frames,
+                        struct evd_errors *errors);
+
 /* The questions that are asked together, once under each element: those with the same innermost question in their
  * frames. Groups are numbered by that question; the last group is asked once in the form. */
 struct evd_question_groups {

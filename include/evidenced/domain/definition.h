@@ -30,7 +30,7 @@ struct evd_definition;
  * option ids, or true/false of a boolean, none for other kinds; unit and target: a unit question); parent and unit
  * within one frame; no cycle over parent and unit together (one error for each edge that closes one); then, depth: at
  * most EVD_LIMIT_QUESTION_DEPTH questions one under the other, so that a path has at most as many steps; target exactly
- * on reference.
+ * on reference. After these come the errors of `measures`, whose rules are in measure.h.
  *
  * Codes are those of error_codes.h. Members are question (its id), path (empty), rule (the member that breaks it),
  * expected and found (a text or null). Scratch memory comes from the errors' arena.

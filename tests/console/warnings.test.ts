@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { numberWarnings, TEMPLATES } from '../../web/src/templates/index.js';
+
+const questions: any = [
+  { id: 'arm', kind: 'unit', measures: 'arm' },
+  { id: 'size', kind: 'integer', unit: 'arm', measures: 'participants' },
+  { id: 'outcome', kind: 'unit', unit: 'arm', measures: 'outcome' },
+  { id: 'n', kind: 'integer', unit: 'outcome', measures: 'participants' },
+  { id: 'events', kind: 'integer', unit: 'outcome', measures: 'events' },
+  { id: 'sd', kind: 'decimal', unit: 'outcome', measures: 'sd' },
+  { id: 'result', kind: 'unit' },
+  { id: 'of', kind: 'reference', unit: 'result', target: 'arm', measures: 'arm' },
+  { id: 'deaths', kind: 'integer', unit: 'result', measures: 'events' },
+];
+const arm = [{ question: 'arm', element: 'a' }];
+const paths: Record<string, typeof arm> = {
+  arm, outcome: [...arm, { question: 'outcome', element: 'o' }], result: [{ question: 'result', element: 'r' }],
+};
+
+test('impossible numbers are reported at their question', () => {
+  for (const [values, expected] of [
+    [{ n: 10, events: 10, sd: '0' }, []],
+    [{ events: 11 }, []],
+    [{ size: 20, n: 10, events: 11 }, ['events: There are more events (11) than participants (10).']],
+    [{ size: 10, events: 11 }, ['events: There are more events (11) than participants (10).']],
+    [{ size: 10, of: ['a'], deaths: 11 }, ['deaths: There are more events (11) than participants (10).']],
+    [{ n: 0, events: -1 }, ['n: There must be at least one participant.', 'events: The number of events cannot be negative.']],
+    [{ sd: '-0.5' }, ['sd: A standard deviation cannot be negative.']],
+    [{ n: 1, sd: '2' }, ['sd: A standard deviation needs at least two participants.']],
+  ] as const) {
+    const answers: any = Object.entries(values).map(([question, value]) =>
+      ({ question, value, path: paths[questions.find(({ id }: any) => id === question).unit] }));
+    assert.deepEqual(numberWarnings(questions, answers).map(({ place, message }) => `${place.question}: ${message}`), expected);
+  }
+});
+
+test('templates can be combined, because no two have a question id in common', () => {
+  const ids = TEMPLATES.flatMap(({ definition }) => definition.questions.map(({ id }) => id));
+  assert.equal(new Set(ids).size, ids.length);
+});

@@ -1,0 +1,19 @@
+import type { Schemas } from '@evidenced/client';
+
+export type QuestionInput = Schemas['QuestionInput'];
+
+/** `definition` is a body for `POST …/forms`. Question ids differ between templates, so that they can be combined. */
+export type Template = {
+  name: string;
+  description: string;
+  definition: Schemas['CreateFormRequest'] & { questions: QuestionInput[] };
+};
+
+export const template = (name: string, description: string, questions: QuestionInput[]): Template => ({
+  name,
+  description,
+  definition: { name, capacity: { target: 2 }, questions },
+});
+
+export const options = (labels: Record<string, string>): Schemas['QuestionOption'][] =>
+  Object.entries(labels).map(([id, label]) => ({ id, label }));
