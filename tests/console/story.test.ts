@@ -102,17 +102,18 @@ async function searchAndUpdate() {
   await click(ada, TRIAL);
   await sees(ada, '0 votes');
   const study = ada.url().split('/').at(-1);
-  await visit(ada, 'Bulk update');
+  await visit(ada, 'Import');
+  await click(ada, 'Bulk update');
   await attach(ada, 'update.csv', `studyId,year\n${study},2017\n`);
   await click(ada, 'Check the file');
   await sees(ada, '2016 → 2017');
   await audit(ada, 'bulk-update');
   await click(ada, 'Update 1 study');
   await card(ada, 'Finished').waitFor();
-  await ada.goBack();
+  await ada.evaluate('history.go(-2)');
   await sees(ada, 'Ravdahl, H · 2017');
   await audit(ada, 'study');
-  await ada.goForward();
+  await ada.evaluate('history.go(2)');
   await click(ada, 'Undo');
   await sees(ada, '2017 → 2016');
 }

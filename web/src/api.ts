@@ -1,20 +1,13 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
+import { sentenceOf } from './leading/refusals';
 
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
 
-const MESSAGES: Record<string, string> = {
-  Unanswered: 'The server did not respond. Check your connection and try again.',
-  NotSent: 'The server cannot be reached. Your input is stored in this browser; try again when you are connected.',
-  NoRoom: 'This browser’s storage is full.',
-  Blocked: 'This form was changed in another tab.',
-};
-
 export class Failure extends Error {
   constructor(readonly result: Outcome) {
-    super(
-      result.detail ?? result.problem?.detail ?? MESSAGES[result.outcome] ?? 'The server sent an unexpected response.',
-    );
+    const { outcome, detail } = result.problem ?? result;
+    super(sentenceOf(outcome) ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
   }
 }
 
@@ -37,6 +30,12 @@ export function problemOf<O extends AnyProblem['outcome']>(
   return error instanceof Failure && error.result.outcome === outcome
     ? (error.result as Extract<AnyProblem, { outcome: O }>)
     : null;
+}
+
+/** Why an operation did not succeed. */
+export function failureOf({ refusal, result }: Schemas['OperationView']): Failure {
+  const detail = result?.bulkUpdate?.message ?? result?.adoption?.message ?? 'This could not be finished.';
+  return new Failure({ outcome: refusal ?? 'Refused', detail });
 }
 
 export function nullIfMissing(error: unknown): null {
@@ -114,7 +113,7 @@ export class ProjectApi {
     onProgress?: (view: Schemas['OperationView']) => void,
   ): Promise<Schemas['OperationView']> {
     const view = await this.follow(operation, onProgress);
-    if (view.status !== 'succeeded') throw new Error(`The operation did not finish: ${view.refusal}.`);
+    if (view.status !== 'succeeded') throw failureOf(view);
     return view;
   }
 

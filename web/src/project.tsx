@@ -40,8 +40,10 @@ function Workspace({ name }: { name: string }) {
   const [menuOpen, setMenuOpen] = useState(false);
   const [path] = useLocation();
   const menu = MENU.filter(({ roles }) => !roles || hasRole(...roles));
-  const match = useMatch(menu.flatMap(({ routes }) => routes));
+  const allowed = menu.flatMap(({ routes }) => routes).filter(({ roles }) => !roles || hasRole(...roles));
+  const match = useMatch(allowed);
   const current = match?.route.parent ?? match?.route.path;
+  const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
   const inbox = useInbox();
   useEffect(() => void inbox.reload(), [current]);
   return (
@@ -72,6 +74,15 @@ function Workspace({ name }: { name: string }) {
       </nav>
       <main key={path}>
         {archived && <Note tone="warn">This project is archived. You can read and export it, but not change it.</Note>}
+        {tabs.length > 1 && (
+          <div class="tabs" role="group" aria-label="Related pages">
+            {tabs.map((route) => (
+              <a href={link(route.path)} aria-current={route === match?.route && 'page'}>
+                {route.tab}
+              </a>
+            ))}
+          </div>
+        )}
         {match ? <match.route.page {...match.props} /> : <NotFound />}
       </main>
     </div>

@@ -1,11 +1,13 @@
 // Choosing, creating and joining a project.
-import { useRef } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { NameField, saveName, type User } from './account';
 import { ROLES } from './admin/team';
 import { applyTemplate } from './admin/template';
 import { ok, ProjectApi } from './api';
 import { projectLink } from './context';
-import { Field, Form, textOf } from './ui/controls';
+import type { TeamSize } from './leading/team-size';
+import { TeamSizePicker } from './leading/team-size-picker';
+import { Choice, Field, Form, textOf } from './ui/controls';
 import { useNavigate } from './ui/hooks';
 import { Badge, Card, Page, PagedList } from './ui/layout';
 
@@ -49,6 +51,8 @@ export function ProjectsPage({ client, me }: User) {
 export function NewProjectPage(user: User) {
   const project = useRef<string>(),
     navigate = useNavigate();
+  const [size, setSize] = useState<TeamSize>('team');
+  const [alsoReviews, setAlsoReviews] = useState(false);
   async function create(data: FormData) {
     await saveName(user, data);
     project.current ??= ok(
@@ -59,11 +63,10 @@ export function NewProjectPage(user: User) {
         { intent: 'new project' },
       ),
     ).receipt.id;
-    await applyTemplate(
-      new ProjectApi(user.client, project.current),
-      Number(data.get('reviewers')),
-      textOf(data, 'criteria'),
-    );
+    const api = new ProjectApi(user.client, project.current);
+    await applyTemplate(api, size, textOf(data, 'criteria'));
+    if (size !== 'team' || alsoReviews)
+      await api.post('/members', {}, { investigatorId: user.me.id, roles: ['admin', 'reviewer'] });
     navigate(projectLink(project.current));
   }
   return (
@@ -82,12 +85,12 @@ export function NewProjectPage(user: User) {
           >
             <textarea name="criteria" rows={4} />
           </Field>
-          <Field label="Reviewers per study" hint="With two, a third person resolves their conflicts.">
-            <select name="reviewers">
-              <option value="2">Two</option>
-              <option value="1">One</option>
-            </select>
-          </Field>
+          <TeamSizePicker legend="Who does the review?" size={size} onChange={setSize} />
+          {size === 'team' && (
+            <Choice checked={alsoReviews} onChange={() => setAlsoReviews(!alsoReviews)}>
+              I will screen and extract too
+            </Choice>
+          )}
           {!user.me.name && <NameField me={user.me} />}
         </Form>
       </Card>

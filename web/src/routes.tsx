@@ -8,6 +8,18 @@ import { PrismaPage } from './admin/reports';
 import { StagesPage } from './admin/stages';
 import { TeamPage } from './admin/team';
 import { BulkUpdatePage, ImportPage } from './admin/upload';
+import { AgreementPage } from './leading/agreement';
+import { ChangeRequestsPage } from './leading/change-requests';
+import { MoveInPage } from './leading/move-in';
+import { MoveInStagePage } from './leading/move-in-stage';
+import { NewStagePage } from './leading/new-stage';
+import { PrismaStepsPage } from './leading/prisma-steps';
+import { SettingsPage } from './leading/project-settings';
+import { QueriesPage } from './leading/queries';
+import { RaiseQueryPage } from './leading/raise-query';
+import { RequestChangePage } from './leading/request-change';
+import { RetrievalPage } from './leading/retrieval';
+import { StagePage } from './leading/stage-page';
 import { ComparePage } from './reconcile/compare';
 import { AdjudicatePage, ConflictsPage } from './reconcile/conflicts';
 import { ExtractPage } from './review/extract';
@@ -26,6 +38,10 @@ export type PageRoute = {
   /** Its entry in the menu, or else the path of the entry that it belongs to. */
   label?: string;
   parent?: string;
+  /** Its tab above the pages of its menu entry. */
+  tab?: string;
+  /** Narrows the roles of its group. */
+  roles?: Schemas['Role'][];
 };
 
 export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
@@ -38,17 +54,24 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'extract/:stage/:study', page: ExtractPage, parent: 'work' },
       { path: 'studies', page: StudiesPage, label: 'Studies' },
       { path: 'studies/:study', page: StudyPage, parent: 'studies' },
-      { path: 'inbox', page: InboxPage, label: 'Inbox' },
+      { path: 'inbox', page: InboxPage, label: 'Inbox', tab: 'Notices' },
+      { path: 'queries', page: QueriesPage, parent: 'inbox', tab: 'Queries' },
+      { path: 'queries/:stage/:study', page: RaiseQueryPage, parent: 'inbox' },
+      { path: 'changes', page: ChangeRequestsPage, parent: 'inbox', tab: 'Change requests' },
+      { path: 'changes/:stage/:study', page: RequestChangePage, parent: 'inbox' },
     ],
   },
   {
     group: 'Results',
     roles: ['admin', 'reconciler'],
     routes: [
-      { path: 'conflicts', page: ConflictsPage, label: 'Conflicts' },
+      { path: 'conflicts', page: ConflictsPage, label: 'Conflicts', tab: 'To resolve' },
+      { path: 'agreement', page: AgreementPage, parent: 'conflicts', tab: 'Agreement' },
       { path: 'adjudicate/:stage/:study', page: AdjudicatePage, parent: 'conflicts' },
       { path: 'reconcile/:stage/:study', page: ComparePage, parent: 'conflicts' },
-      { path: 'prisma', page: PrismaPage, label: 'PRISMA' },
+      { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
+      { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
+      { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
     ],
   },
@@ -56,12 +79,17 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
     group: 'Manage',
     roles: ['admin'],
     routes: [
-      { path: 'import', page: ImportPage, label: 'Import' },
+      { path: 'import', page: ImportPage, label: 'Import', tab: 'Search results' },
+      { path: 'move-in', page: MoveInPage, parent: 'import', tab: 'Move in' },
+      { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import' },
+      { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update' },
       { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates' },
-      { path: 'update', page: BulkUpdatePage, label: 'Bulk update' },
       { path: 'forms', page: DefinitionsPage, label: 'Forms and criteria' },
       { path: 'stages', page: StagesPage, label: 'Stages' },
+      { path: 'stages/:stage', page: StagePage, parent: 'stages' },
+      { path: 'new-stage', page: NewStagePage, parent: 'stages' },
       { path: 'team', page: TeamPage, label: 'Team' },
+      { path: 'settings', page: SettingsPage, label: 'Settings' },
     ],
   },
 ];

@@ -50,6 +50,8 @@ export type LoadOptions = Omit<ImportOptions, 'skipRefused' | 'labels' | 'source
   coding?: Readonly<Record<string, 'include' | 'exclude' | 'undecided'>>;
   /** The member whose work a row holds when it names nobody. */
   reviewer?: string;
+  /** The decision of every record, for a file without a decision column. */
+  decision?: Schemas['Verdict'];
 };
 
 /** The paths whose POST begins an operation. */
@@ -101,10 +103,10 @@ export class Operations {
 
   /** Load another tool's decisions and answers into an external stage, all or nothing. */
   loadExternalData(project: string, stage: string, file: Blob | string, options: LoadOptions = {}): Promise<OperationResult> {
-    const { dryRun, delimiter, encoding, sheet, reviewer, mediaType = mediaTypeOf(file) } = options;
+    const { dryRun, delimiter, encoding, sheet, reviewer, decision, mediaType = mediaTypeOf(file) } = options;
     const [map, column, member, coding] = [options.columns, options.targets, options.members, options.coding]
       .map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
-    const query = { dryRun, delimiter, encoding, sheet, reviewer, map, column, member, coding };
+    const query = { dryRun, delimiter, encoding, sheet, reviewer, decision, map, column, member, coding };
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }
 

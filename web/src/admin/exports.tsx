@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { LeftOut } from '../leading/left-out';
 import { Choice, Download } from '../ui/controls';
 import { Card, Loaded, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
@@ -43,8 +44,9 @@ export function ExportsPage() {
       </Card>
       <Loaded from={forms}>
         {(items) =>
-          items.map(({ id, name }) => (
+          items.map(({ id, name, publishedVersion }) => (
             <Card key={id} title={name}>
+              {publishedVersion && <LeftOut form={id} />}
               <Downloads rows={FORM_DOWNLOADS} scope={{ api, names, form: id }} />
             </Card>
           ))

@@ -32,9 +32,14 @@ export function PrismaPage() {
         {([{ flow, report: frozen }, diagram]) => (
           <Card
             title={frozen?.name}
-            actions={<Button onClick={() => setReport(undefined)}>Show current numbers</Button>}
+            actions={frozen && <Button onClick={() => setReport(undefined)}>Show current numbers</Button>}
           >
-            {!flow.complete && <Note tone="warn">These numbers are not final.</Note>}
+            {!flow.complete && (
+              <Note tone="warn">
+                These numbers are not final: studies await a decision, an import is running, or a number below cannot be
+                right.
+              </Note>
+            )}
             {flow.warnings?.map((warning) => (
               <Note tone="warn">{warning}</Note>
             ))}

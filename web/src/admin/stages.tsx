@@ -1,15 +1,14 @@
 import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { nameOf } from '../leading/members';
 import { ProgressBars } from '../review/progress';
 import { Button, Field, Form, textOf } from '../ui/controls';
 import { count } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
-import { DeleteButton } from './delete-button';
 import { OperationProgress } from './operation';
-import { nameOf } from './team';
 import { applyTemplate } from './template';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
@@ -23,6 +22,13 @@ const BLOCKERS: Record<Schemas['BlockerKind'], string> = {
   changeRequest: 'An open change request',
   reconciliation: 'An unfinished reconciliation, or final answers to retract because their reviewers withdrew',
 };
+
+/** Where a blocker is resolved. */
+function pageOf(stage: Schemas['StageView'], kind: Schemas['BlockerKind'], study?: string): string[] {
+  if (kind === 'changeRequest') return ['changes'];
+  if (kind === 'claim' || !study) return ['stages', stage.id];
+  return kind === 'conflict' ? ['adjudicate', stage.id, study] : ['studies', study];
+}
 
 function Completion({ stage, members }: Props) {
   const { api, link, refresh } = useProject(),
@@ -49,7 +55,7 @@ function Completion({ stage, members }: Props) {
             <ul>
               {blockers.map(({ kind, studyId, reviewerId }) => (
                 <li>
-                  <a href={studyId && link('studies', studyId)}>{BLOCKERS[kind]}</a>{' '}
+                  <a href={link(...pageOf(stage, kind, studyId))}>{BLOCKERS[kind]}</a>{' '}
                   {reviewerId && `(${nameOf(reviewerId, members)})`}
                   {studyId && reviewerId && stage.formId && hasLeft(reviewerId, members) && (
                     <AbandonedWork
@@ -81,7 +87,7 @@ function Completion({ stage, members }: Props) {
 }
 
 function StageCard({ stage, members }: Props) {
-  const { api, refresh } = useProject(),
+  const { api, link, refresh } = useProject(),
     ids = { stage: stage.id },
     progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', ids));
   const columns = [
@@ -104,10 +110,14 @@ function StageCard({ stage, members }: Props) {
       title={stage.name}
       actions={
         <>
-          <Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>
-          {progress.value?.reviewers.length === 0 && (
-            <DeleteButton name={stage.name} begin={() => api.delete('/stages/{stage}', ids)} onDeleted={refresh} />
+          {stage.source === 'external' ? (
+            <a href={link('move-in', stage.id)}>Finish moving in</a>
+          ) : (
+            <Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>
           )}
+          <a class="button" href={link('stages', stage.id)}>
+            Settings and batches
+          </a>
         </>
       }
     >
@@ -145,15 +155,23 @@ function StageCard({ stage, members }: Props) {
 }
 
 export function StagesPage() {
-  const { api, stages, refresh } = useProject(),
+  const { api, link, stages, refresh } = useProject(),
     members = useRead(['members'], () => api.all('/members', {}));
   return (
-    <Page title="Stages" lead="Completing a stage freezes its votes and answers.">
+    <Page
+      title="Stages"
+      lead="Completing a stage freezes its votes and answers."
+      actions={
+        <a class="button" href={link('new-stage')}>
+          Add a stage
+        </a>
+      }
+    >
       {stages.length === 0 && (
         <Card>
           <Empty>This project has no stages yet.</Empty>
           <div class="row centered">
-            <Button kind="primary" onClick={() => applyTemplate(api, 2, '').then(refresh)}>
+            <Button kind="primary" onClick={() => applyTemplate(api, 'team', '').then(refresh)}>
               Add screening and extraction
             </Button>
           </div>

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { ok } from '../api';
 import { consoleUrl } from '../auth';
 import { useProject } from '../context';
+import { nameOf, useMembers } from '../leading/members';
 import { Button, Choice, Field } from '../ui/controls';
 import { dateTime, toggled, words } from '../ui/format';
 import { Badge, Card, Note, Page, PagedList } from '../ui/layout';
@@ -17,8 +18,13 @@ export const ROLES: Record<Role, string> = {
   observer: 'Observer',
 };
 
-export const nameOf = (id: string, members: Schemas['MemberView'][]): string =>
-  members.find((member) => member.investigatorId === id)?.name ?? `Member ${id.slice(0, 8)}`;
+const ABILITIES: Record<Role, string> = {
+  reviewer: 'Screens studies and extracts data.',
+  reconciler: 'Resolves conflicts, compares extractions and exports.',
+  admin: 'Leads the review, and can do what a reconciler does.',
+  queryReviewer: 'Answers queries about final answers.',
+  observer: 'Reads the studies and follows the progress.',
+};
 
 function RolePicker({ label, roles, onChange }: { label: string; roles: Role[]; onChange: (roles: Role[]) => void }) {
   return (
@@ -36,7 +42,8 @@ function Member({ member, reload }: { member: Schemas['MemberView']; reload: () 
   const { api, refresh } = useProject(),
     [roles, setRoles] = useState<Role[]>();
   const { investigatorId, version } = member,
-    name = nameOf(investigatorId, [member]);
+    members = useMembers(),
+    name = member.name ?? nameOf(investigatorId, members);
   const save = (chosen: Role[]) =>
     api
       .post('/members', {}, { investigatorId, roles: chosen, base: { version } })
@@ -91,6 +98,11 @@ export function TeamPage() {
       </Card>
       <Card title="Invite a colleague">
         <RolePicker label="Roles of the invitation" roles={roles} onChange={setRoles} />
+        {roles.map((role) => (
+          <small>
+            {ROLES[role]}: {ABILITIES[role]}
+          </small>
+        ))}
         <div class="row">
           <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
             Create a link

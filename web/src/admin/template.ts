@@ -1,6 +1,7 @@
 // The workflow of a new project: two screening stages and an extraction form.
 import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../api';
+import { agreementOf, TEAM_SIZES, type TeamSize } from '../leading/team-size';
 
 const options = (labels: Record<string, string>) => Object.entries(labels).map(([id, label]) => ({ id, label }));
 
@@ -66,7 +67,8 @@ const QUESTIONS: Schemas['QuestionInput'][] = [
 type Definition = { id: string; version: number; publishedVersion?: number | null };
 
 /** Skips what already exists by name, so it can be repeated after a failure. */
-export async function applyTemplate(api: ProjectApi, reviewers: number, criteria: string): Promise<void> {
+export async function applyTemplate(api: ProjectApi, size: TeamSize, criteria: string): Promise<void> {
+  const { reviewers, consensus } = TEAM_SIZES[size];
   const [profiles, forms, stages] = await Promise.all([
     api.all('/profiles', {}),
     api.all('/forms', {}),
@@ -80,7 +82,7 @@ export async function applyTemplate(api: ProjectApi, reviewers: number, criteria
   for (const name of ['Title and abstract', 'Full text']) {
     const definition: Schemas['ProfileDefinitionInput'] = {
       criteria: criteria || undefined,
-      agreement: { mode: reviewers === 1 ? 'single' : 'dual' },
+      agreement: agreementOf(size),
       exclusionReasons: REASONS,
       reasonRequired: name === 'Full text',
     };
@@ -94,7 +96,7 @@ export async function applyTemplate(api: ProjectApi, reviewers: number, criteria
   const name = 'Data extraction';
   const form: Definition =
     forms.find(named(name)) ??
-    (await api.post('/forms', {}, { name, capacity: { target: reviewers }, questions: QUESTIONS }));
+    (await api.post('/forms', {}, { name, capacity: { target: reviewers }, consensus, questions: QUESTIONS }));
   await addStage({ name, formId: form.id, requiresInclude });
   const { version, publishedVersion } = await api.get('/forms/{form}', { form: form.id });
   if (!publishedVersion) await api.post('/forms/{form}/publications', { form: form.id }, { baseVersion: version });

@@ -2,27 +2,35 @@
 import type { ImportOptions, OperationResult, OperationView } from '@evidenced/client';
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useState } from 'preact/hooks';
-import { ok } from '../api';
+import { failureOf, ok } from '../api';
 import { useProject } from '../context';
-import { Button, Field, Form, textOf } from '../ui/controls';
+import { FIELD_NAMES, readingOptions } from '../leading/file-options';
+import { ImportSource } from '../leading/import-source';
+import { ReadingOptions, useReading } from '../leading/reading-options';
+import { SourceFields, sourceOf } from '../leading/source-fields';
+import { Button, Field, Form } from '../ui/controls';
 import { count, dateTime, words } from '../ui/format';
 import { useAction } from '../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../ui/layout';
 import { OperationProgress } from './operation';
 
-type UploadProps = {
+export type UploadProps = {
   kind: 'import' | 'bulkUpdate';
-  send: (file: File, data: FormData, options: ImportOptions) => Promise<OperationResult>;
+  /** `previewed` is the dry run that the user applies. */
+  send: (file: File, data: FormData, options: ImportOptions, previewed?: OperationView) => Promise<OperationResult>;
   /** The label of the button that applies a dry run; null when there is nothing to apply. */
   applyLabel: (dryRun: OperationView) => string | null;
   Report: FunctionComponent<{ operation: OperationView }>;
+  /** Called after a file was applied or undone. */
+  onChanged?: () => void;
+  beforeHistory?: ComponentChildren;
   children: ComponentChildren;
 };
 
 const statusOf = ({ status, undoneBy }: OperationView) =>
   undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
 
-function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
+export function Upload({ kind, send, applyLabel, Report, onChanged, beforeHistory, children }: UploadProps) {
   const { api } = useProject(),
     action = useAction();
   const [checked, setChecked] = useState<FormData>(),
@@ -33,15 +41,12 @@ function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
     setOperation(undefined);
     // Records are skipped only if the dry run has shown that some would be.
     const skipRefused = dryRun || Boolean(operation?.counts.refused);
-    ok(
-      await send(data.get('file') as File, data, {
-        dryRun,
-        skipRefused,
-        intent: `${kind} ${api.project}`,
-        onProgress: setOperation,
-      }),
-    );
+    const options = { dryRun, skipRefused, intent: `${kind} ${api.project}`, onProgress: setOperation };
+    const result = await send(data.get('file') as File, data, options, dryRun ? undefined : operation);
+    if (result.outcome !== 'Done') setOperation(undefined);
+    ok(result);
     setChecked(data);
+    if (!dryRun) onChanged?.();
   }
 
   async function undo(id: string) {
@@ -49,6 +54,7 @@ function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
       operation: id,
     });
     await api.follow(started.id, setOperation);
+    onChanged?.();
   }
 
   async function loadHistory(page: { cursor?: string }) {
@@ -90,9 +96,7 @@ function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
           }
         >
           <OperationProgress operation={operation} />
-          {operation.refusal && (
-            <Note tone="bad">{operation.result?.bulkUpdate?.message ?? words(operation.refusal)}</Note>
-          )}
+          {operation.refusal && <ErrorNote error={failureOf(operation)} />}
           {operation.status !== 'running' ? (
             <Report operation={operation} />
           ) : (
@@ -104,6 +108,7 @@ function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
           )}
         </Card>
       )}
+      {beforeHistory}
       <Card title="History">
         <PagedList load={loadHistory} version={action.busy} empty="Nothing yet.">
           {(item) => (
@@ -134,7 +139,8 @@ function Upload({ kind, send, applyLabel, Report, children }: UploadProps) {
   );
 }
 
-function ImportReport({ operation: { id, kind, counts, report } }: { operation: OperationView }) {
+export function ImportReport({ operation }: { operation: OperationView }) {
+  const { id, kind, counts, report } = operation;
   const { api } = useProject();
   const rows = (filter: { result?: 'refused'; warned?: true }) => (
     <PagedList
@@ -174,26 +180,29 @@ function ImportReport({ operation: { id, kind, counts, report } }: { operation: 
           </summary>
           <Table
             columns={['Column or tag', 'Field']}
-            rows={report.columns.map(({ column, field }) => [column, field ?? 'ignored'])}
+            rows={report.columns.map(({ column, field }) => [
+              column,
+              field ? (FIELD_NAMES[field] ?? field) : 'Not read',
+            ])}
           />
         </details>
       )}
+      {!operation.dryRun && operation.status === 'succeeded' && !operation.undoneBy && <ImportSource operation={id} />}
       {counts.refused > 0 && rows({ result: 'refused' })}
       {Boolean(report?.warned) && rows({ warned: true })}
     </>
   );
 }
 
-const SOURCE_TYPES = ['database', 'register', 'website', 'organisation', 'citationSearch', 'update'] as const;
-
 export function ImportPage() {
   const { api } = useProject();
-  const send: UploadProps['send'] = (file, data, options) =>
-    api.client.operations.importFile(api.project, file, {
-      ...options,
-      source: textOf(data, 'source') || file.name,
-      sourceType: SOURCE_TYPES.find((type) => type === data.get('sourceType')),
-    });
+  const { reading, learn, forget } = useReading();
+  const send: UploadProps['send'] = (file, data, options) => {
+    const { source = file.name, sourceType } = sourceOf(data);
+    return api.client.operations
+      .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType })
+      .then(learn);
+  };
   const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
     added + matched === 0
       ? null
@@ -205,20 +214,10 @@ export function ImportPage() {
     >
       <Upload kind="import" send={send} applyLabel={applyLabel} Report={ImportReport}>
         <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP, BibTeX, CSL-JSON, CSV or Excel.">
-          <input type="file" name="file" required />
+          <input type="file" name="file" required onChange={forget} />
         </Field>
-        <div class="columns">
-          <Field label="Source name">
-            <input name="source" placeholder="For example, Embase" />
-          </Field>
-          <Field label="Source type">
-            <select name="sourceType">
-              {SOURCE_TYPES.map((type) => (
-                <option value={type}>{words(type)}</option>
-              ))}
-            </select>
-          </Field>
-        </div>
+        <SourceFields />
+        <ReadingOptions reading={reading} />
       </Upload>
     </Page>
   );

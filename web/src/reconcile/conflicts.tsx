@@ -2,6 +2,8 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { Assignment } from '../leading/assignment';
+import { MergedOutcomes } from '../leading/merged-outcomes';
 import { DecisionPanel, loadScreening, type Decision } from '../review/decision';
 import { StudyText } from '../review/study';
 import { Button, Field } from '../ui/controls';
@@ -16,6 +18,7 @@ import { VoteConflicts } from './vote-conflicts';
 function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   const { api, link, hasRole } = useProject();
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
+  const solo = useRead(['form', form], () => api.get('/forms/{form}', { form })).value?.capacity.target === 1;
   async function approve() {
     const { id } = await api.post('/forms/{form}/tasks/approve', { form }, {});
     setApproval((await api.succeeded(id)).result?.approval);
@@ -26,15 +29,19 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
       actions={
         hasRole('admin') && (
           <Button
-            confirm="Publish the final answers of every study whose reviewers agree completely?"
+            confirm={
+              solo
+                ? 'Make every completed form its study’s final answers?'
+                : 'Publish the final answers of every study whose reviewers agree completely?'
+            }
             onClick={approve}
           >
-            Accept all that agree
+            {solo ? 'Approve all' : 'Accept all that agree'}
           </Button>
         )
       }
     >
-      {hasRole('admin') && <FormConsensus form={form} />}
+      {hasRole('admin') && !solo && <FormConsensus form={form} />}
       {approval && (
         <Note tone="good">
           Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
@@ -46,10 +53,10 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
         version={approval}
         empty="No extractions are waiting to be compared."
       >
-        {(task) => (
+        {(task, reload) => (
           <>
             <span class="grow">{titleOf(task)}</span>
-            {(task.claim || task.assignment) && <Badge tone="info">{task.claim ? 'Started' : 'Assigned'}</Badge>}
+            <Assignment task={task} onChanged={reload} />
             <a class="button" href={link('reconcile', stage.id, task.studyId)}>
               Compare
             </a>
@@ -124,6 +131,7 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
           <div class="columns reading">
             <div class="stack">
               <StudyText study={record} />
+              <MergedOutcomes study={study} profile={profile.id} />
               <div class="columns">
                 {state.votes?.map((vote, index) => (
                   <Vote vote={vote} label={candidateLabel(index)} profile={profile} />

@@ -1,6 +1,7 @@
 // The studies of one stage whose votes conflict.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
+import { MergedOutcomes } from '../leading/merged-outcomes';
 import { titleOf } from '../ui/format';
 import { Card, PagedList } from '../ui/layout';
 import { useRead } from '../ui/query';
@@ -17,7 +18,10 @@ export function VoteConflicts({ stage, profile }: { stage: Schemas['StageView'];
       >
         {(conflict) => (
           <>
-            <span class="grow">{titleOf(conflict)}</span>
+            <div class="grow">
+              {titleOf(conflict)}
+              <MergedOutcomes study={conflict.studyId} profile={profile} />
+            </div>
             {conflict.own && (
               <a class="button" href={link('screen', stage.id, conflict.studyId)}>
                 Revisit my vote

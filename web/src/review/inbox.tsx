@@ -1,7 +1,7 @@
 import { bodyOf, ok } from '../api';
 import { useProject } from '../context';
+import { NoticeLine } from '../leading/notice-line';
 import { Button } from '../ui/controls';
-import { dateTime } from '../ui/format';
 import type { Loading } from '../ui/hooks';
 import { useRead } from '../ui/query';
 import { Badge, Card, Page, PagedList } from '../ui/layout';
@@ -16,7 +16,7 @@ export function useInbox(): Loading<{ unread: number }> {
 
 export function InboxPage() {
   const inbox = useInbox();
-  const { api, link, stages } = useProject(),
+  const { api } = useProject(),
     { notices, reads } = api.client;
   const mail = useRead(['mail'], async () => ok(await reads.get('/v1/me/mail', {})).value);
   const markRead = (ids: string[]) => notices.markRead(api.project, ids).then(bodyOf);
@@ -51,16 +51,8 @@ export function InboxPage() {
         <PagedList load={(page) => api.get('/inbox', {}, page)} version={inbox.value} empty="You have no notices.">
           {(notice) => (
             <>
-              <div class="grow">
-                <p>{notice.read ? notice.message : <b>{notice.message}</b>}</p>
-                <small>{dateTime(notice.at)}</small>
-              </div>
-              {stages.map(
-                ({ id, formId, profileId, name }) =>
-                  notice.subjectId && [id, formId, profileId].includes(notice.subjectId) && <Badge>{name}</Badge>,
-              )}
+              <NoticeLine notice={notice} />
               {notice.resolved && <Badge>Resolved</Badge>}
-              {notice.studyId && <a href={link('studies', notice.studyId)}>Open the study</a>}
               {!notice.read && (
                 <Button kind="quiet" onClick={() => markRead([notice.id]).then(inbox.reload)}>
                   Mark as read

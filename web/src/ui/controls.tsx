@@ -61,9 +61,10 @@ type FormProps = Children & {
   onSubmit: (data: FormData) => unknown;
   onInput?: () => void;
   inline?: boolean;
+  danger?: boolean;
 };
 
-export function Form({ submit, onSubmit, onInput, inline, children }: FormProps) {
+export function Form({ submit, onSubmit, onInput, inline, danger, children }: FormProps) {
   const { busy, error, run } = useAction();
   return (
     <form
@@ -77,7 +78,7 @@ export function Form({ submit, onSubmit, onInput, inline, children }: FormProps)
       <fieldset class={inline ? 'row inline' : 'stack'} disabled={busy}>
         {children}
         <div>
-          <button class="primary" aria-disabled={busy || undefined}>
+          <button class={danger ? 'danger' : 'primary'} aria-disabled={busy || undefined}>
             {submit}
           </button>
         </div>

@@ -3,6 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../api';
 import { signIn } from '../auth';
+import { sentenceOf } from '../leading/refusals';
+import { RemedyLink } from '../leading/remedy-link';
 import type { Loading } from './hooks';
 import { useRead } from './query';
 
@@ -67,14 +69,17 @@ export function Note({ tone = 'info', children }: Children & { tone?: Tone }) {
 export function ErrorNote({ error, children }: Children & { error: unknown }) {
   if (!error) return null;
   const details = problemOf(error, 'ValidationFailed')
-    ?.errors.slice(0, 20)
-    .map(({ question, message }) => (question ? `${question}: ${message}` : message));
-  const pointer = problemOf(error, 'Malformed')?.pointer;
+    ?.errors?.slice(0, 20)
+    .map(({ code, question, column, message }) => {
+      // The server's message about a file names the column itself.
+      const sentence = sentenceOf(code);
+      const place = question ?? (sentence && column);
+      return `${place ? `${place}: ` : ''}${sentence ?? message}`;
+    });
   return (
     <Note tone="bad">
       <div class="grow">
-        {details ? 'This could not be accepted:' : error instanceof Error ? error.message : String(error)}{' '}
-        {pointer && <code>{pointer}</code>}
+        {details ? 'This could not be accepted:' : error instanceof Error ? error.message : String(error)}
         {details && (
           <ul>
             {details.map((detail) => (
@@ -83,6 +88,7 @@ export function ErrorNote({ error, children }: Children & { error: unknown }) {
           </ul>
         )}
       </div>
+      <RemedyLink error={error} />
       {problemOf(error, 'Unauthenticated') ? (
         <button type="button" onClick={signIn}>
           Sign in again
@@ -186,7 +192,7 @@ export function Table({ columns, rows }: { columns: string[]; rows: ComponentChi
   );
 }
 
-export function Totals({ values }: { values: Record<string, number> }) {
+export function Totals({ values }: { values: Record<string, number | string> }) {
   return (
     <dl class="totals">
       {Object.entries(values).map(([label, n]) => (

@@ -1,0 +1,55 @@
+import { useRef, useState } from 'preact/hooks';
+import { useProject } from '../context';
+import { Field, Form, textOf } from '../ui/controls';
+import { useNavigate } from '../ui/hooks';
+import { Card, Page } from '../ui/layout';
+import { useRead } from '../ui/query';
+import { StudySourceField } from './study-source-field';
+import { agreementOf, type TeamSize } from './team-size';
+import { TeamSizePicker } from './team-size-picker';
+
+export function NewStagePage() {
+  const { api, link, refresh } = useProject();
+  const navigate = useNavigate();
+  const forms = useRead(['forms'], () => api.all('/forms', {}));
+  const [formId, setFormId] = useState('');
+  const [size, setSize] = useState<TeamSize>('team');
+  // Kept, so that a second attempt does not leave unused criteria behind.
+  const profileId = useRef<string>();
+
+  async function createProfile(name: string): Promise<string> {
+    const { id, version } = await api.post('/profiles', {}, { name, definition: { agreement: agreementOf(size) } });
+    await api.post('/profiles/{profile}/publications', { profile: id }, { baseVersion: version });
+    return id;
+  }
+
+  async function create(data: FormData) {
+    const name = textOf(data, 'name');
+    const work = formId ? { formId } : { profileId: (profileId.current ??= await createProfile(name)) };
+    await api.post('/stages', {}, { name, ...work, requiresInclude: textOf(data, 'requiresInclude') || undefined });
+    await refresh();
+    navigate(link('stages'));
+  }
+
+  return (
+    <Page title="New stage" lead="For example a second screening, or a risk of bias form.">
+      <Card>
+        <Form submit="Add the stage" onSubmit={create}>
+          <Field label="Name of the stage">
+            <input name="name" required />
+          </Field>
+          <Field label="What reviewers do" hint="Write criteria and build forms under “Forms and criteria”.">
+            <select value={formId} onChange={(event) => setFormId(event.currentTarget.value)}>
+              <option value="">Include or exclude studies</option>
+              {forms.value?.map(({ id, name }) => (
+                <option value={id}>Fill in “{name}”</option>
+              ))}
+            </select>
+          </Field>
+          <StudySourceField />
+          {!formId && <TeamSizePicker legend="Who reviews this stage?" size={size} onChange={setSize} />}
+        </Form>
+      </Card>
+    </Page>
+  );
+}

@@ -1,0 +1,101 @@
+// What a refusal means to somebody who does a review, and the page that resolves it.
+import type { AnyProblem, Schemas } from '@evidenced/client';
+
+type Code =
+  | AnyProblem['outcome']
+  | Schemas['RefusalReason']
+  | Schemas['ErrorCode']
+  | 'Cancelled'
+  | 'Unanswered'
+  | 'NotSent'
+  | 'NoRoom'
+  | 'Blocked';
+
+/** `path` is below the project. A page with `roles` is offered only to those who have one. */
+export type Remedy = { label: string; path: string; roles?: Schemas['Role'][] };
+
+const manage = (label: string, path: string): Remedy => ({ label, path, roles: ['admin'] });
+const WORK: Remedy = { label: 'Go to my work', path: 'work' };
+const CONFLICTS: Remedy = { label: 'Go to the conflicts', path: 'conflicts', roles: ['admin', 'reconciler'] };
+const TEAM = manage('Change roles', 'team');
+const FORMS = manage('Go to forms and criteria', 'forms');
+
+/** Without a sentence, the server's is shown, because it names the cause more exactly. */
+const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>> = {
+  Unanswered: { sentence: 'The server did not respond. Check your connection and try again.' },
+  NotSent: {
+    sentence: 'The server cannot be reached. Your input is stored in this browser; try again when you are connected.',
+  },
+  NoRoom: { sentence: 'This browser’s storage is full.' },
+  Blocked: { sentence: 'This form was changed in another tab.' },
+  Unauthenticated: { sentence: 'You were signed out. Your work is saved; sign in to continue.' },
+  NotFound: { sentence: 'This no longer exists, or you have no access to it.', remedies: [WORK] },
+  StaleBase: { sentence: 'This was changed after you opened it. Reload the page and make your change again.' },
+  OutcomeUnknown: { sentence: 'It is not known yet whether this was saved. Try again: it will not be saved twice.' },
+  Fenced: { sentence: 'The project is being updated. Try again in a moment.' },
+  Locked: {
+    sentence: 'A file is being applied to this study. Try again in a few minutes.',
+    remedies: [manage('See the bulk updates', 'update')],
+  },
+  BodyTooLarge: { sentence: 'This is too large to send. If it is a file, split it into parts.' },
+  AtCapacity: { sentence: 'Other reviewers are already working on this study.', remedies: [WORK] },
+  EnoughReviewers: { remedies: [WORK] },
+  StepLocked: {
+    sentence: 'This study is not in this stage: it has not been included at the stage before, or has no full text.',
+    remedies: [CONFLICTS, WORK],
+  },
+  StageCompleted: {
+    sentence: 'This stage is completed. An administrator can reopen it, or approve a change that you request.',
+    remedies: [
+      manage('Reopen the stage', 'stages'),
+      { label: 'Request a change', path: 'changes', roles: ['reviewer'] },
+    ],
+  },
+  StudyBusy: {
+    sentence: 'Somebody has this study open, has unsaved answers on it, or is comparing them.',
+    remedies: [manage('See who has studies open', 'stages')],
+  },
+  TaskHeld: { sentence: 'Somebody else is working on this.', remedies: [CONFLICTS] },
+  ConflictedLegacyAnswer: { sentence: 'An answer from another tool has two values. Choose one first.' },
+  PreviewDigestChanged: { sentence: 'More work was done since the preview. Preview the change again.' },
+  Cancelled: { sentence: 'This was cancelled.' },
+
+  enrolment: { remedies: [manage('Unarchive it', 'settings')] },
+  permission: { remedies: [TEAM] },
+  ownership: { remedies: [manage('Go to moving in', 'move-in')] },
+  notAssigned: { remedies: [manage('Go to the stages’ batches', 'stages'), WORK] },
+  reviewedTheStudy: { remedies: [manage('Change a stage’s team size', 'stages'), CONFLICTS] },
+
+  lastAdmin: { sentence: 'A project needs an administrator. Make somebody else one first.' },
+  notAReconciler: { remedies: [TEAM] },
+  notAReviewer: { remedies: [TEAM] },
+  notActiveMember: { remedies: [TEAM] },
+  noDefinition: { remedies: [FORMS] },
+  noConflict: { remedies: [CONFLICTS] },
+  requiresItself: { sentence: 'A stage cannot take its studies from itself or from a later stage.' },
+  noKnownColumn: {
+    sentence: 'No column was recognised. Under “Columns and reading options”, say what the columns hold.',
+  },
+  noTitleColumn: {
+    sentence: 'No title column was recognised. Under “Columns and reading options”, say what this column holds.',
+  },
+  sameFieldTwice: {
+    sentence: 'Two columns hold the same field. Under “Columns and reading options”, set one to “Ignore”.',
+  },
+  unmappedReviewer: { sentence: 'It is not clear whose work this is. Choose a member for each name in the file.' },
+  unmatchedRow: { sentence: 'No study in the project matches this row.', remedies: [manage('Import it', 'import')] },
+};
+
+/** A response, or the part of one that says why it failed. */
+export type Refusal = { outcome: string; reason?: string | null; errors?: { code: string }[] };
+
+const rowOf = (code?: string | null) => REFUSALS[code as Code];
+
+export const sentenceOf = (code?: string | null): string | undefined => rowOf(code)?.sentence;
+
+/** The first page that somebody with these roles can resolve the refusal on. */
+export function remedyOf(refusal: Refusal, hasRole: (...roles: Schemas['Role'][]) => boolean): Remedy | undefined {
+  return [refusal.errors?.[0]?.code, refusal.reason, refusal.outcome]
+    .flatMap((code) => rowOf(code)?.remedies ?? [])
+    .find(({ roles }) => !roles || hasRole(...roles));
+}

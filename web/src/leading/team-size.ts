@@ -1,0 +1,35 @@
+// How many people review each study, and who settles their differences.
+import type { Schemas } from '@evidenced/client';
+
+export type TeamSize = 'solo' | 'pair' | 'team';
+
+export const TEAM_SIZES: Record<TeamSize, { label: string; about: string; reviewers: number; consensus: boolean }> = {
+  solo: { label: 'One person', about: 'One reviewer decides each study.', reviewers: 1, consensus: true },
+  pair: {
+    label: 'Two, by consensus',
+    about: 'Both review each study, then discuss their differences and record what they agree.',
+    reviewers: 2,
+    consensus: true,
+  },
+  team: {
+    label: 'Three or more',
+    about: 'Two people review each study, and a third settles their differences.',
+    reviewers: 2,
+    consensus: false,
+  },
+};
+
+/** Undefined for a rule that is none of the three, such as a majority of five. */
+export function teamSizeOf(reviewers: number | undefined, consensus = false): TeamSize | undefined {
+  if (reviewers === 1) return 'solo';
+  if (reviewers === 2) return consensus ? 'pair' : 'team';
+  return undefined;
+}
+
+export const votesOf = ({ mode, reviewers }: Schemas['Agreement']): number | undefined =>
+  ({ single: 1, dual: 2, tieBreak: undefined, majority: reviewers })[mode];
+
+export function agreementOf(size: TeamSize): Schemas['AgreementInput'] {
+  const { reviewers, consensus } = TEAM_SIZES[size];
+  return { mode: reviewers === 1 ? 'single' : 'dual', consensus };
+}
