@@ -15074,6 +15074,7 @@ paths:
       description: |-
         Claims a study that needs the caller, in random order. A claim the caller already holds is returned first.
         When there is none, `study` is null and `reason` says why.
+        To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -15541,12 +15542,20 @@ paths:
       description: |-
         Releases the caller's claim. NextStudy then offers them the study only with `includeSkipped`. A draft is kept.
 
-        Needs the role `reviewer`.
+        Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Stage"
         - $ref: "#/components/parameters/Study"
         - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SkipRequest"
+            example:
+              notes: Ask about the comparator.
       responses:
         "200":
           description: The receipt of the committed command.
@@ -15615,6 +15624,7 @@ paths:
           $ref: "#/components/responses/Transport"
       x-command: SkipStudy
       x-capability: extract
+      x-max-bytes: 1048576
       x-outcomes:
         - RetryableConflict
         - Locked
@@ -18042,6 +18052,309 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/votes:
+    get:
+      operationId: listOwnVotes
+      tags:
+        - Screening
+      summary: List my votes in a stage
+      description: |-
+        Newest first. Replaced and withdrawn votes, and studies that have left the stage, are left out, so a page can be
+        short and still have a `next`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - name: choice
+          in: query
+          description: "Only these votes. `maybe`: an Include with `unsure`; `include`: one without."
+          schema:
+            type: string
+            enum:
+              - include
+              - maybe
+              - exclude
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnVotePage"
+              example:
+                items:
+                  - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                    title: Aspirin after stroke
+                    vote:
+                      id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+                      authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                      decision: include
+                      unsure: true
+                      profileVersion: 1
+                      at: 2026-03-01T09:00:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListOwnVotes
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/highlights:
+    get:
+      operationId: getHighlights
+      tags:
+        - Screening
+      summary: Read the highlighted terms
+      description: |-
+        The words and phrases that a client marks in the studies of every screening stage.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HighlightsView"
+              example:
+                version: 1
+                include:
+                  - random*
+                  - double blind
+                exclude:
+                  - mice
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetHighlights
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    post:
+      operationId: setHighlights
+      tags:
+        - Screening
+      summary: Replace the highlighted terms
+      description: |-
+        They apply at once, and no vote is affected.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetHighlightsRequest"
+            example:
+              baseVersion: 0
+              include:
+                - random*
+                - double blind
+              exclude:
+                - mice
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetHighlights
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/forms/{form}/tasks:
     get:
@@ -23966,7 +24279,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24092,7 +24405,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24240,7 +24553,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24375,7 +24688,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24526,7 +24839,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -24651,7 +24964,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -25090,7 +25403,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -25321,6 +25634,15 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -25435,7 +25757,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -25555,7 +25877,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -25675,7 +25997,7 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
           schema:
             type: integer
             minimum: 1
@@ -28237,6 +28559,14 @@ components:
           type: string
           format: date-time
           description: When it ends, unless a heartbeat or a recent draft extends it.
+        ahead:
+          type: boolean
+          description: It was claimed ahead, and gives way to a reviewer who has no other study.
+        skipNotes:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: What the caller noted when they last skipped this study.
     ClaimViewOrNull:
       type:
         - object
@@ -28290,6 +28620,14 @@ components:
           type: string
           format: date-time
           description: When it ends, unless a heartbeat or a recent draft extends it.
+        ahead:
+          type: boolean
+          description: It was claimed ahead, and gives way to a reviewer who has no other study.
+        skipNotes:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: What the caller noted when they last skipped this study.
     ClaimedStudyPage:
       type: object
       description: One page of claimed studies.
@@ -28922,6 +29260,11 @@ components:
             - "null"
           format: uuid
           description: "At Include, claim this stage's form. Default: the form of the same stage, if any."
+        unsure:
+          type:
+            - boolean
+            - "null"
+          description: A Maybe. Only with `include`, and it counts as an Include.
       additionalProperties: false
     DecideRequestOrNull:
       type:
@@ -28976,6 +29319,11 @@ components:
             - "null"
           format: uuid
           description: "At Include, claim this stage's form. Default: the form of the same stage, if any."
+        unsure:
+          type:
+            - boolean
+            - "null"
+          description: A Maybe. Only with `include`, and it counts as an Include.
       additionalProperties: false
     DecisionCount:
       type: object
@@ -29117,6 +29465,9 @@ components:
         withdrawn:
           type: boolean
           description: This withdraws the vote `previousId`, whose `decision` it repeats.
+        unsure:
+          type: boolean
+          description: A Maybe. Only with `include`, and it counts as an Include.
     DecisionViewOrNull:
       type:
         - object
@@ -29196,6 +29547,9 @@ components:
         withdrawn:
           type: boolean
           description: This withdraws the vote `previousId`, whose `decision` it repeats.
+        unsure:
+          type: boolean
+          description: A Maybe. Only with `include`, and it counts as an Include.
     DefinitionEventKind:
       type: string
       description: "What happened. `forceCompleted`: the stage was completed despite blockers."
@@ -30267,6 +30621,7 @@ components:
         - `reviewerCount`: The majority mode needs a number of reviewers, and no other mode takes one.
         - `reasonRequired`: This profile requires a reason for an exclusion.
         - `reasonNotAllowed`: Only an exclusion has a reason.
+        - `unsureNotAllowed`: Only an inclusion can be unsure.
         - `unknownReason`: The profile does not offer this reason here.
         - `unknownProfileVersion`: The profile has no such published version.
         - `noConflict`: The votes on this study do not conflict.
@@ -30429,6 +30784,7 @@ components:
         - reviewerCount
         - reasonRequired
         - reasonNotAllowed
+        - unsureNotAllowed
         - unknownReason
         - unknownProfileVersion
         - noConflict
@@ -32307,6 +32663,35 @@ components:
           minimum: 0
           description: The etag of the content the user saw.
       additionalProperties: false
+    HighlightsView:
+      type: object
+      description: Terms to mark. Each matches whole words, ignoring case and accents; `*` stands for the rest of a word.
+      required:
+        - version
+        - include
+        - exclude
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "0: never set."
+        include:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Terms that suggest inclusion.
+        exclude:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Terms that suggest exclusion.
     HistoryPage:
       type: object
       description: One page of a study's history.
@@ -33892,6 +34277,21 @@ components:
             - boolean
             - "null"
           description: Also offer studies the caller skipped.
+        ahead:
+          type:
+            - boolean
+            - "null"
+          description: The study will be shown later. Colleagues get other studies first, but this one when none is left.
+            ClaimStudy makes the claim an ordinary one.
+        except:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            type: string
+            format: uuid
+          description: Studies not to return, such as those the caller has already loaded.
       additionalProperties: false
     NotFound:
       type: object
@@ -34752,6 +35152,70 @@ components:
         cause:
           $ref: "#/components/schemas/DecisionViewOrNull"
           description: "Null: a re-evaluation after the profile changed."
+    OwnScreening:
+      type: object
+      description: The caller's part of the screening.
+      required:
+        - screened
+        - left
+      properties:
+        screened:
+          type: integer
+          format: int64
+          description: The caller's votes that count.
+        left:
+          type: integer
+          format: int64
+          description: Studies that need a vote which the caller could give, including those that are skipped or that a colleague
+            has open.
+        batched:
+          type: boolean
+          description: The stage uses batches, and `left` includes the studies that are not open yet.
+    OwnVotePage:
+      type: object
+      description: One page of the caller's votes.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/OwnVoteView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+    OwnVoteView:
+      type: object
+      description: The caller's vote on a study.
+      required:
+        - studyId
+        - title
+        - vote
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        vote:
+          $ref: "#/components/schemas/DecisionView"
+          description: The vote.
+        outdated:
+          type: boolean
+          description: It stopped counting when the profile was published again.
     OwnershipPage:
       type: object
       description: One page of the ownership registry.
@@ -37763,6 +38227,38 @@ components:
             $ref: "#/components/schemas/ConflictingAnswer"
           description: Adopted values that disagree. Complete is refused until a Save or the Complete itself answers or withdraws
             each path.
+    SetHighlightsRequest:
+      type: object
+      description: All of the project's highlighted terms.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The `version` that was read.
+        include:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Terms that suggest inclusion.
+        exclude:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Terms that suggest exclusion.
+      additionalProperties: false
     SetMemberRequest:
       type: object
       description: A person and all their roles.
@@ -37939,6 +38435,18 @@ components:
           outcome: SizeLimitExceeded
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    SkipRequest:
+      type: object
+      description: Why the caller skips the study.
+      properties:
+        notes:
+          type:
+            - string
+            - "null"
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: For the caller alone, who gets it back as the claim's `skipNotes`. It replaces that of an earlier skip.
+      additionalProperties: false
     SlotKind:
       type: string
       description: What a claim holds a slot of.
@@ -38077,6 +38585,9 @@ components:
         foldOff:
           type: boolean
           description: The fold is off, so this request counted the studies.
+        ownScreening:
+          $ref: "#/components/schemas/OwnScreening"
+          description: Present when the stage has a profile and the caller is a reviewer.
     StageReadiness:
       type: object
       description: Whether a stage can be completed.
@@ -38580,6 +39091,7 @@ components:
             - policy
             - settings
             - metadata
+            - highlights
           description: Which base changed.
         reason:
           type: string
@@ -40147,6 +40659,9 @@ components:
         origin:
           $ref: "#/components/schemas/AdjudicationOrigin"
           description: Only adjudications have one.
+        unsure:
+          type: boolean
+          description: A Maybe. Only with `include`, and it counts as an Include.
     WithdrawRequest:
       type: object
       description: Which version is withdrawn.

@@ -109,6 +109,36 @@ const struct evd_ctl_verb evd_ctl_verb_profile_show = {
     .run = show_profile,
 };
 
+static enum evd_ctl_exit show_highlights(struct evd_ctl *ctl) {
+    return evd_ctl_show(ctl, EVD_CTL_PATH_GET_HIGHLIGHTS, NULL, NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_highlights_show = {
+    .name = "highlights show",
+    .operands = "",
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Show the terms that are highlighted in screening.",
+    .run = show_highlights,
+};
+
+static enum evd_ctl_exit set_highlights(struct evd_ctl *ctl) {
+    return send_file(ctl, EVD_CTL_PATH_SET_HIGHLIGHTS, NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_highlights_set = {
+    .name = "highlights set",
+    .operands = "FILE",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Replace the terms that are highlighted in screening.",
+    .details = "FILE is JSON: {\"baseVersion\", \"include\", \"exclude\"}. `highlights show` prints the version.",
+    .run = set_highlights,
+};
+
 static enum evd_ctl_exit list_conflicts(struct evd_ctl *ctl) {
     static const struct evd_ctl_column columns[] = {
         {"STUDY", "studyId"}, {"VOTES", "outcome.inputs"}, {"TITLE", "title"}};

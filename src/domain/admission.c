@@ -104,7 +104,7 @@ struct evd_outcome evd_slot_open(struct evd_slot slot, const struct evd_workflow
 
 struct occupancy {
     enum evd_outcome_code full; /* by saved work alone: EVD_OK, EnoughReviewers or AtCapacity */
-    int64_t unfilled, claims, first_expiry;
+    int64_t unfilled, claims, claims_ahead, first_expiry;
 };
 
 static struct occupancy occupancy_of(struct evd_slot slot, const struct evd_study *study, struct evd_arena *arena) {
@@ -127,6 +127,7 @@ static struct occupancy occupancy_of(struct evd_slot slot, const struct evd_stud
         const struct evd_claim *claim = &summary->claims.items[i];
         if (!evd_uuid_equal(claim->scope, scope)) continue;
         occupancy.claims++;
+        occupancy.claims_ahead += claim->is_ahead;
         if (claim->expires_at < occupancy.first_expiry) occupancy.first_expiry = claim->expires_at;
     }
     return occupancy;
@@ -136,7 +137,8 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
                              struct evd_arena *arena) {
     const struct evd_stage_rules *rules = slot.rules;
     evd_uuid scope = evd_slot_scope(slot);
-    bool claimed = evd_claim_find(study, scope, reviewer) != NULL;
+    const struct evd_claim *claim = evd_claim_find(study, scope, reviewer);
+    bool claimed = claim != NULL;
     if (slot.kind == EVD_SLOT_FORM && now_ms < rules->form->paused_until && !claimed)
         return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
     enum evd_position position = evd_study_stage_position(rules, study, arena);
@@ -154,8 +156,9 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
     struct occupancy occupancy = occupancy_of(slot, study, arena);
     if (occupancy.full == EVD_ENOUGH_REVIEWERS)
         return (struct evd_outcome){.code = occupancy.full, .detail = EVD_TEXT("This study now has enough reviewers.")};
+    bool has_free_slot = occupancy.claims - occupancy.claims_ahead < occupancy.unfilled;
     /* After a cap was lowered there can be more claims than slots. The first holder to save wins. */
-    if (occupancy.full == EVD_OK && (claimed || occupancy.claims < occupancy.unfilled)) return evd_ok();
+    if (occupancy.full == EVD_OK && ((claimed && !claim->is_ahead) || has_free_slot)) return evd_ok();
     return (struct evd_outcome){.code = EVD_AT_CAPACITY,
                                 .detail = EVD_TEXT("Other reviewers hold all slots on this study.")};
 }

@@ -13,6 +13,15 @@ const struct evd_claim *evd_claim_find(const struct evd_study *study, evd_uuid s
     return NULL;
 }
 
+const struct evd_stage_reviewer *evd_skip_find(const struct evd_study *study, evd_uuid stage, evd_uuid reviewer) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->skips.count; i++) {
+        const struct evd_stage_reviewer *skip = &summary->skips.items[i];
+        if (evd_uuid_equal(skip->stage, stage) && evd_uuid_equal(skip->reviewer, reviewer)) return skip;
+    }
+    return NULL;
+}
+
 static void replace(struct evd_study *study, const struct evd_claim *old, const struct evd_claim *claim,
                     struct evd_arena *arena) {
     struct evd_canonical_summary *summary = evd_summary_change(study, arena);

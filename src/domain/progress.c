@@ -1,18 +1,20 @@
 #include "evidenced/domain/progress.h"
 
 #include "evidenced/domain/position.h"
+#include "evidenced/domain/screening.h"
 #include "evidenced/domain/standing.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals2";
+static const char counting_rules[] = "stageTotals3";
 
-static void add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
-                     enum evd_progress_state state) {
-    entry->facts.items[entry->facts.count++] =
-        (struct evd_progress_fact){.scope = scope, .reviewer = reviewer, .state = evd_name_of(state)};
+static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
+                                          enum evd_progress_state state) {
+    struct evd_progress_fact *fact = &entry->facts.items[entry->facts.count++];
+    *fact = (struct evd_progress_fact){.scope = scope, .reviewer = reviewer, .state = evd_name_of(state)};
+    return fact;
 }
 
 static void add_form(struct evd_progress_entry *entry, const struct evd_form_summary *form) {
@@ -40,11 +42,18 @@ static enum evd_progress_state verdict_state(struct evd_name verdict) {
 }
 
 static void add_profile(struct evd_progress_entry *entry, const struct evd_profile_summary *profile) {
-    add_fact(entry, profile->profile, evd_uuid_nil(), screening_state(profile->outcome));
+    bool needs_vote = profile->outcome->includes + profile->outcome->excludes < profile->outcome->needed;
+    add_fact(entry, profile->profile, evd_uuid_nil(), screening_state(profile->outcome))->needs_vote = needs_vote;
     for (size_t i = 0; i < profile->votes.count; i++) {
         const struct evd_vote *vote = &profile->votes.items[i];
         bool counts = evd_uuids_contain(profile->outcome->inputs, vote->decision);
-        add_fact(entry, profile->profile, vote->reviewer, counts ? verdict_state(vote->verdict) : EVD_COUNTED_OUTDATED);
+        enum evd_progress_state state = counts ? verdict_state(vote->verdict) : EVD_COUNTED_OUTDATED;
+        add_fact(entry, profile->profile, vote->reviewer, state)->needs_vote = needs_vote && counts;
+    }
+    for (size_t i = 0; needs_vote && i < profile->adjudicators.count; i++) {
+        evd_uuid adjudicator = profile->adjudicators.items[i];
+        if (evd_screening_vote(profile, adjudicator) == NULL)
+            add_fact(entry, profile->profile, adjudicator, EVD_COUNTED_UNTOUCHED)->needs_vote = true;
     }
 }
 
@@ -57,7 +66,7 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
     for (size_t i = 0; i < summary->forms.count; i++)
         capacity += 1 + summary->forms.items[i].members.count;
     for (size_t i = 0; i < summary->profiles.count; i++)
-        capacity += 1 + summary->profiles.items[i].votes.count;
+        capacity += 1 + summary->profiles.items[i].votes.count + summary->profiles.items[i].adjudicators.count;
     if (capacity == 0) return entry;
     entry.facts.items = EVD_NEW_ARRAY(arena, struct evd_progress_fact, capacity);
     for (size_t i = 0; i < summary->forms.count; i++)
@@ -77,7 +86,7 @@ bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct
     for (size_t i = 0; i < a->facts.count; i++) {
         const struct evd_progress_fact *left = &a->facts.items[i], *right = &b->facts.items[i];
         if (left->state.value != right->state.value || !evd_uuid_equal(left->scope, right->scope) ||
-            !evd_uuid_equal(left->reviewer, right->reviewer))
+            !evd_uuid_equal(left->reviewer, right->reviewer) || left->needs_vote != right->needs_vote)
             return false;
     }
     return true;
@@ -88,7 +97,7 @@ enum { REVIEWER_STEP = 64 };
 
 static void reallocate_reviewers(struct evd_stage_totals *totals, struct evd_arena *arena) {
     size_t count = totals->reviewers.count;
-    struct evd_reviewer_progress *items = EVD_NEW_ARRAY(arena, struct evd_reviewer_progress, count + REVIEWER_STEP);
+    struct evd_reviewer_totals *items = EVD_NEW_ARRAY(arena, struct evd_reviewer_totals, count + REVIEWER_STEP);
     if (count > 0) memcpy(items, totals->reviewers.items, count * sizeof *items);
     totals->reviewers.items = items;
 }
@@ -122,6 +131,7 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
     if (stored == NULL || !evd_uuid_equal(stored->fingerprint, totals->fingerprint)) return totals;
     totals->counted_to = stored->counted_to;
     totals->studies = stored->studies;
+    totals->need_votes = stored->need_votes;
     *totals->screening = *stored->screening;
     *totals->extraction = *stored->extraction;
     totals->reviewers = stored->reviewers;
@@ -130,8 +140,8 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
     return totals;
 }
 
-static struct evd_reviewer_progress *reviewer_row(struct evd_stage_totals *totals, evd_uuid reviewer,
-                                                  struct evd_arena *arena) {
+static struct evd_reviewer_totals *reviewer_row(struct evd_stage_totals *totals, evd_uuid reviewer,
+                                                struct evd_arena *arena) {
     size_t low = 0, high = totals->reviewers.count;
     while (low < high) {
         size_t middle = low + (high - low) / 2;
@@ -143,19 +153,20 @@ static struct evd_reviewer_progress *reviewer_row(struct evd_stage_totals *total
             high = middle;
     }
     if (totals->reviewers.count % REVIEWER_STEP == 0) reallocate_reviewers(totals, arena);
-    struct evd_reviewer_progress *row = &totals->reviewers.items[low];
+    struct evd_reviewer_totals *row = &totals->reviewers.items[low];
     memmove(row + 1, row, (totals->reviewers.count - low) * sizeof *row);
     totals->reviewers.count++;
-    *row = (struct evd_reviewer_progress){.reviewer = reviewer};
+    *row = (struct evd_reviewer_totals){.reviewer = reviewer};
     return row;
 }
 
-static int state_in(const struct evd_progress_entry *entry, evd_uuid scope) {
+static const struct evd_progress_fact *fact_in(const struct evd_progress_entry *entry, evd_uuid scope) {
+    static const struct evd_progress_fact untouched = {.state.value = EVD_COUNTED_UNTOUCHED, .needs_vote = true};
     for (size_t i = 0; i < entry->facts.count; i++) {
         const struct evd_progress_fact *fact = &entry->facts.items[i];
-        if (evd_uuid_equal(fact->scope, scope) && evd_uuid_is_nil(fact->reviewer)) return fact->state.value;
+        if (evd_uuid_equal(fact->scope, scope) && evd_uuid_is_nil(fact->reviewer)) return fact;
     }
-    return EVD_COUNTED_UNTOUCHED;
+    return &untouched;
 }
 
 /* Enough for a position that counts or not: excluded and waiting are not told apart, and batches are ignored. */
@@ -178,8 +189,10 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
     struct evd_position_facts facts = facts_of(entry, included);
     if (!evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena))) return;
     int64_t sign = entry->subtract ? -1 : 1;
-    int screening = state_in(entry, settings->profile), extraction = state_in(entry, settings->form);
+    int screening = fact_in(entry, settings->profile)->state.value,
+        extraction = fact_in(entry, settings->form)->state.value;
     totals->studies += sign;
+    totals->need_votes += sign * fact_in(entry, settings->profile)->needs_vote;
     totals->screening->untouched += sign * (screening == EVD_COUNTED_UNTOUCHED);
     totals->screening->pending += sign * (screening == EVD_COUNTED_STARTED);
     totals->screening->conflict += sign * (screening == EVD_COUNTED_CONFLICT);
@@ -195,11 +208,12 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         bool in_stage = evd_uuid_equal(fact->scope, settings->stage) || evd_uuid_equal(fact->scope, settings->form) ||
                         evd_uuid_equal(fact->scope, settings->profile);
         if (!in_stage || evd_uuid_is_nil(fact->reviewer)) continue;
-        struct evd_reviewer_progress *row = reviewer_row(totals, fact->reviewer, arena);
+        struct evd_reviewer_totals *row = reviewer_row(totals, fact->reviewer, arena);
         row->included += sign * (fact->state.value == EVD_COUNTED_INCLUDED);
         row->excluded += sign * (fact->state.value == EVD_COUNTED_EXCLUDED);
         row->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
         row->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
         row->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
+        row->left_to_others += sign * fact->needs_vote;
     }
 }

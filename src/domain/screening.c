@@ -201,7 +201,8 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .verdict = decision->verdict,
                             .reason = decision->reason,
                             .profile_seq = decision->profile_seq,
-                            .origin = decision->origin};
+                            .origin = decision->origin,
+                            .unsure = decision->unsure};
     if (decision->inputs.count == 0) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer);
         EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), decision->withdrawn ? NULL : &vote);
@@ -329,6 +330,7 @@ struct evd_outcome evd_decision_check(const struct evd_decision *decision,
     const struct evd_exclusion_reason *reason = reason_of(definition, decision->reason);
     bool given = decision->reason.size_bytes > 0, excludes = decision->verdict.value == EVD_VERDICT_EXCLUDE;
     evd_errors_init(errors, arena);
+    if (decision->unsure && excludes) note(errors, pointer, "unsure", EVD_ERROR_UNSURE_NOT_ALLOWED);
     if (given && !excludes) note(errors, pointer, "reason", EVD_ERROR_REASON_NOT_ALLOWED);
     if (given && excludes && reason == NULL) note(errors, pointer, "reason", EVD_ERROR_UNKNOWN_REASON);
     if (!given && excludes && definition->reason_required) note(errors, pointer, "reason", EVD_ERROR_REASON_REQUIRED);

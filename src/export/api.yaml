@@ -4,7 +4,7 @@ queries:
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-    the stage, and there is no `gold/state`. The default is 2.
+    the stage, and there is no `gold/state` or `unsure`. The default is 2.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
 

@@ -20,6 +20,7 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
         (struct evd_export_part){.source = source,
                                  .form = call->ids.form,
                                  .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
+                                 .is_format_1 = evd_export_is_format_1(call),
                                  .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
                                  .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
     bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||

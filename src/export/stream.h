@@ -25,7 +25,7 @@ struct evd_export_source {
 struct evd_export_part {
     const struct evd_export_source *source;
     evd_uuid form;
-    bool is_gold, has_names, has_metadata;
+    bool is_gold, has_names, has_metadata, is_format_1;
     bool is_dormant; /* it holds the sessions on studies that are in no stage of the form, and no others */
     bool has_header;
     int64_t records;

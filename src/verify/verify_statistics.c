@@ -15,13 +15,14 @@ static uint64_t weigh(const int64_t *counts, size_t count) {
 static uint64_t checksum_of(const struct evd_stage_totals *totals) {
     const struct evd_screening_progress *screening = totals->screening;
     const struct evd_extraction_progress *extraction = totals->extraction;
-    const int64_t counts[] = {totals->studies,       screening->untouched,    screening->pending,
-                              screening->conflict,   screening->included,     screening->excluded,
-                              extraction->untouched, extraction->in_progress, extraction->ready};
+    const int64_t counts[] = {totals->studies,     screening->untouched, screening->pending,    screening->conflict,
+                              screening->included, screening->excluded,  extraction->untouched, extraction->in_progress,
+                              extraction->ready,   totals->need_votes};
     uint64_t sum = weigh(counts, sizeof counts / sizeof *counts);
     for (size_t i = 0; i < totals->reviewers.count; i++) {
-        const struct evd_reviewer_progress *row = &totals->reviewers.items[i];
-        const int64_t own[] = {row->included, row->excluded, row->incomplete, row->completed, row->needs_updating};
+        const struct evd_reviewer_totals *row = &totals->reviewers.items[i];
+        const int64_t own[] = {row->included,  row->excluded,       row->incomplete,
+                               row->completed, row->needs_updating, row->left_to_others};
         uint64_t id[2];
         memcpy(id, row->reviewer.bytes, sizeof id);
         sum += ((id[0] ^ id[1]) | 1U) * weigh(own, sizeof own / sizeof *own);

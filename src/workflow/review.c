@@ -1,5 +1,6 @@
 #include "evidenced/workflow/review.h"
 
+#include "evidenced/domain/claim.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
@@ -37,7 +38,10 @@ struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd
                                   .pages = (int64_t)claim->pages.count,
                                   .claimed_at = claim->claimed_at,
                                   .lease_ms = claim->lease_ms,
-                                  .expires_at = claim->expires_at};
+                                  .expires_at = claim->expires_at,
+                                  .is_ahead = claim->is_ahead};
+    const struct evd_stage_reviewer *skip = evd_skip_find(study, claim->route_stage, claim->reviewer);
+    if (skip != NULL && evd_uuid_equal(claim->reviewer, call->caller)) view.skip_notes = skip->notes;
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 

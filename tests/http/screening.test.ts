@@ -258,6 +258,8 @@ test('evidencectl manages profiles, batches, claims and conflicts', async () => 
   ctl(`profile edit - --profile ${profile}`, JSON.stringify({ baseVersion: 1, definition: single }));
   assert.match(ctl(`profile show ${profile}`), /single/);
   assert.match(ctl('profile list'), /Title and abstract/);
+  ctl('highlights set -', JSON.stringify({ baseVersion: 0, include: ['random*'] }));
+  assert.match(ctl('highlights show'), /random\*/);
   assert.equal(ctl(`batch open ${stage} ${review.studies[0]} --reviewer ${ada.id}`), '1 opened');
   assert.match(ctl(`batch open ${stage} --count 5000`), /batchOpening succeeded\s+changed:? +2\n/);
   assert.equal(ctl(`batch open ${stage} --all`), 'all opened');

@@ -28,7 +28,7 @@ static void subtract_study(struct sim *sim, struct evd_stage_totals *totals,
 }
 
 static void check_reviewer(struct sim *sim, const struct evd_stage_totals *totals, evd_uuid reviewer) {
-    struct evd_reviewer_progress row = {0};
+    struct evd_reviewer_totals row = {0};
     for (size_t i = 0; i < totals->reviewers.count; i++)
         if (evd_uuid_equal(totals->reviewers.items[i].reviewer, reviewer)) row = totals->reviewers.items[i];
     SIM_EACH(sim, FORM_SESSION, form_session, session) {

@@ -145,7 +145,7 @@ static int64_t form_slots(const struct evd_study *study) {
     const struct evd_canonical_summary *summary = summary_of(study);
     int64_t slots = summary->forms.count == 0 ? 0 : summary->forms.items->places;
     for (size_t i = 0; i < summary->claims.count; i++)
-        slots += summary->claims.items[i].kind.value == EVD_SLOT_FORM;
+        slots += summary->claims.items[i].kind.value == EVD_SLOT_FORM && !summary->claims.items[i].is_ahead;
     return slots;
 }
 

@@ -24,7 +24,7 @@ char *screening_body(const struct evd_command *command) {
     if (command == &evd_command_complete_and_decide) return json_of(COMPLETE_AND_DECIDE, SOME_ID);
     if (command == &evd_command_duplicate_unit) return json_of(DUPLICATE, SOME_ID, SOME_ID);
     if (command == &evd_command_release_claim) return json_of("{'reviewerId':" SOME_ID "}");
-    if (command == &evd_command_skip_study) return strdup("");
+    if (command == &evd_command_set_highlights) return json_of("{'baseVersion':0}");
     return command->scope == EVD_WRITES_CLAIMS ? strdup("{}") : NULL;
 }
 
@@ -124,7 +124,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_renew_claim, 2, 8, json_of("{}"));
     step(&run, &evd_command_list_claims, 0, 4, NULL);
     step(&run, &evd_command_leave_claim, 1, 12, json_of("{}"));
-    step(&run, &evd_command_skip_study, 1, 12, NULL);
+    step(&run, &evd_command_skip_study, 1, 12, json_of("{}"));
     step(&run, &evd_command_release_claim, 0, 15, json_of("{'reviewerId':%s}", quote(person(2)).text));
     step(&run, &evd_command_list_pool_events, 0, 4, NULL);
     step(&run, &evd_command_get_pool_history, 0, 9, NULL);
@@ -140,6 +140,9 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
+    step(&run, &evd_command_list_own_votes, 2, 8, NULL);
+    step(&run, &evd_command_set_highlights, 0, 5, json_of("{'baseVersion':0,'include':['trial']}"));
+    step(&run, &evd_command_get_highlights, 1, 2, NULL);
     step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
     step(&run, &evd_command_get_progress, 0, 9, NULL);

@@ -77,8 +77,11 @@ export class Claims {
   }
 
   /** Claim the next study. Without one, `claim` is null and the receipt's `reason` says why. */
-  async next(path: StagePath, options: ClaimOptions & { includeSkipped?: boolean } = {}): Promise<Result<Schemas['NextReceipt']> & { claim: Claim | null }> {
-    const body = { pageId: await this.#context.pageId(), includeSkipped: options.includeSkipped ?? false };
+  async next(path: StagePath, options: ClaimOptions & Omit<Schemas['NextRequest'], 'pageId'> = {}): Promise<Result<Schemas['NextReceipt']> & { claim: Claim | null }> {
+    const body = {
+      pageId: await this.#context.pageId(), includeSkipped: options.includeSkipped ?? false,
+      ...(options.ahead ? { ahead: true } : {}), ...(options.except?.length ? { except: options.except } : {}),
+    };
     for (;;) {
       const result = await this.#context.commands.send('post', '/v1/projects/{project}/stages/{stage}/next', { path, body }, options);
       if (result.outcome !== 'Done') return { ...result, claim: null };

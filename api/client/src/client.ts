@@ -13,6 +13,7 @@ import { Notices } from './notices.js';
 import { Operations } from './operations.js';
 import { People } from './people.js';
 import { Reads } from './reads.js';
+import { Votes } from './votes.js';
 import { Wire, type WireOptions } from './wire.js';
 
 export type ClientOptions = WireOptions & {
@@ -37,6 +38,7 @@ export class Client {
   readonly people: People;
   readonly account: Account;
   readonly claims: Claims;
+  readonly votes: Votes;
   readonly reads: Reads;
   readonly studyLocks: StudyLocks;
   readonly operations: Operations;
@@ -59,6 +61,7 @@ export class Client {
     this.people = new People(this.wire, this.commands);
     this.account = new Account(this.wire);
     this.claims = new Claims({ wire: this.wire, commands: this.commands, pageId: async () => (await this.tab).id });
+    this.votes = new Votes({ wire: this.wire, store: within(this.#local, `${options.person} vote:`), uuid: options.uuid ?? randomUuid });
     this.reads = new Reads(this.wire);
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);
     this.operations = new Operations(this.wire, this.commands);
@@ -86,6 +89,7 @@ export class Client {
 
   /** Give up the tab's id. Drafts are closed by themselves. */
   async close(): Promise<void> {
+    this.votes.close();
     if (this.#tab !== null) (await this.#tab).release();
     if (this.#options.channel === undefined) this.#channel?.close();
   }

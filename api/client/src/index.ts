@@ -31,4 +31,5 @@ export {
   type AnswerOf, type AnyProblem, type OperationOf, type PathOf, type ProblemOf, type RequestOf, type Schemas,
   type components, type operations, type paths,
 } from './types.js';
+export { Votes, type QueuedVote, type VoteInput } from './votes.js';
 export { Wire, type WireOptions } from './wire.js';

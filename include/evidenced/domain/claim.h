@@ -23,4 +23,7 @@ void evd_claim_renew(struct evd_claim *claim, evd_uuid page, int64_t now_ms, str
 void evd_claim_lapse(struct evd_study *study, const struct evd_claim *claim, const struct evd_session_draft *draft,
                      int64_t now_ms, struct evd_arena *arena);
 
+/** The reviewer's skip of the study in this stage, or NULL. Borrowed from the study. */
+const struct evd_stage_reviewer *evd_skip_find(const struct evd_study *study, evd_uuid stage, evd_uuid reviewer);
+
 #endif

@@ -8,6 +8,7 @@ operations:
     description: |
       Claims a study that needs the caller, in random order. A claim the caller already holds is returned first.
       When there is none, `study` is null and `reason` says why.
+      To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
     request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", study: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
   ClaimStudy:
@@ -36,6 +37,7 @@ operations:
     summary: Skip a study
     description: |
       Releases the caller's claim. NextStudy then offers them the study only with `includeSkipped`. A draft is kept.
+    request: {notes: Ask about the comparator.}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: null}
   ReleaseClaim:
     tag: Claims
@@ -112,6 +114,8 @@ types:
       claimedAt: "When it was taken."
       leaseMs: "The length of the lease. Send a heartbeat within a third of it."
       leaseExpiresAt: "When it ends, unless a heartbeat or a recent draft extends it."
+      ahead: "It was claimed ahead, and gives way to a reviewer who has no other study."
+      skipNotes: "What the caller noted when they last skipped this study."
   presence_view:
     description: "Who is on a study now."
     members:
@@ -149,6 +153,12 @@ types:
     members:
       pageId: "A random id of the browser tab, so that several tabs can share the claim."
       includeSkipped: "Also offer studies the caller skipped."
+      ahead: "The study will be shown later. Colleagues get other studies first, but this one when none is left. ClaimStudy makes the claim an ordinary one."
+      except: "Studies not to return, such as those the caller has already loaded."
+  skip_request:
+    description: "Why the caller skips the study."
+    members:
+      notes: "For the caller alone, who gets it back as the claim's `skipNotes`. It replaces that of an earlier skip."
   next_receipt:
     description: "The claimed study, or why there is none."
     members:

@@ -38,13 +38,14 @@ struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot,
 }
 
 struct evd_claim_view *evd_claim_take(struct evd_call *call, struct evd_slot slot, struct evd_study *study,
-                                      evd_uuid page) {
+                                      evd_uuid page, bool is_ahead) {
     struct evd_claim claim = {.kind = evd_name_of(slot.kind),
                               .scope = evd_slot_scope(slot),
                               .reviewer = call->caller,
                               .claimed_at = call->now_ms};
     const struct evd_claim *held = evd_claim_find(study, claim.scope, call->caller);
     if (held != NULL) claim = *held;
+    claim.is_ahead = is_ahead && (held == NULL || held->is_ahead);
     claim.route_stage = slot.rules->stage->base.id;
     claim.lease_ms = slot.rules->settings->session_timeout_minutes * EVD_MINUTE_MS;
     evd_claim_renew(&claim, page, call->now_ms, evd_call_arena(call));
@@ -103,7 +104,7 @@ static struct evd_outcome claim_refuse(struct evd_call *call) {
 static void claim_derive(struct evd_call *call) {
     const struct evd_claim_request *request = call->request;
     const struct claiming *state = call->state;
-    (void)evd_claim_take(call, state->slot, state->at.update->study, request->page);
+    (void)evd_claim_take(call, state->slot, state->at.update->study, request->page, false);
     evd_workload_write(call, &state->workload, call->ids.study);
     finish(call, call->caller);
 }
@@ -125,7 +126,7 @@ static void renew_derive(struct evd_call *call) {
     struct evd_study *study = state->at.update->study;
     if (held != NULL && (held->expires_at - call->now_ms <= held->lease_ms - held->lease_ms / 4 ||
                          (!evd_uuid_is_nil(request->page) && !evd_uuids_contain(held->pages, request->page))))
-        (void)evd_claim_take(call, state->slot, study, request->page);
+        (void)evd_claim_take(call, state->slot, study, request->page, held->is_ahead);
     study->maintenance_sequence++;
     finish(call, call->caller);
 }
@@ -199,27 +200,20 @@ static bool release_in_stage(struct evd_call *call, evd_uuid reviewer) {
 static void skip_derive(struct evd_call *call) {
     const struct claiming *state = call->state;
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_stage_reviewer skip = {.stage = call->ids.stage, .reviewer = call->caller};
+    const struct evd_skip_request *request = call->request;
+    const struct evd_stage_reviewer skip = {
+        .stage = call->ids.stage, .reviewer = call->caller, .notes = request->notes};
     (void)release_in_stage(call, call->caller);
     struct evd_canonical_summary *summary = evd_summary_change(state->at.update->study, arena);
-    const struct evd_stage_reviewer *old =
-        summary->skips.count == EVD_LIMIT_SUMMARY_MEMBERS ? summary->skips.items : NULL;
-    for (size_t i = 0; i < summary->skips.count; i++) {
-        const struct evd_stage_reviewer *other = &summary->skips.items[i];
-        if (evd_uuid_equal(other->stage, skip.stage) && evd_uuid_equal(other->reviewer, skip.reviewer)) old = other;
-    }
+    const struct evd_stage_reviewer *old = evd_skip_find(state->at.update->study, skip.stage, skip.reviewer);
+    if (old == NULL && summary->skips.count == EVD_LIMIT_SUMMARY_MEMBERS) old = summary->skips.items;
     EVD_LIST_PUT(arena, summary->skips, old, &skip);
     finish(call, call->caller);
 }
 
 const struct evd_command evd_command_skip_study = {
-    .name = "SkipStudy",
-    .method = EVD_COMMAND_POST,
-    .path = "/v1/projects/{project}/stages/{stage}/studies/{study}/skip",
-    .needs = EVD_CAN_EXTRACT,
-    .commit = EVD_COMMIT_TXN,
+    EVD_STAGE_WORK("SkipStudy", "/studies/{study}/skip", EVD_CAN_EXTRACT, skip_request, claim_receipt),
     ON_STUDY,
-    .answer = &evd_type_claim_receipt,
     .read = held_read,
     .refuse = refuse_missing,
     .derive = skip_derive,

@@ -33,9 +33,9 @@ struct evd_stage_study evd_stage_study_read(struct evd_call *call);
 struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot, const struct evd_study_update *update,
                                     const struct evd_workload *workload);
 
-/** Add or renew the caller's claim in `study`. page: nil for none. */
+/** Add or renew the caller's claim in `study`. page: nil for none. is_ahead never weakens a held claim. */
 struct evd_claim_view *evd_claim_take(struct evd_call *call, struct evd_slot slot, struct evd_study *study,
-                                      evd_uuid page);
+                                      evd_uuid page, bool is_ahead);
 
 /** At most `limit` records of an index that ends in a random key, after `key`. stage: NULL for the studies index. */
 size_t evd_pool_scan(struct evd_call *call, const struct evd_stage *stage, int64_t key, size_t limit,

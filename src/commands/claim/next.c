@@ -28,7 +28,8 @@ struct next {
 
 static enum evd_outcome_code try_study(struct evd_call *call, struct next *state, const struct evd_study *study,
                                        enum evd_slot_kind kind) {
-    if (!evd_study_is_there(study)) return EVD_NOT_FOUND;
+    const struct evd_next_request *request = call->request;
+    if (!evd_study_is_there(study) || evd_uuids_contain(request->except, study->base.id)) return EVD_NOT_FOUND;
     struct evd_study_update *update = evd_study_updates_read(call, state->workflow, &study, 1);
     state->slot = (struct evd_slot){state->rules, kind};
     enum evd_outcome_code code = evd_claim_refuse(call, state->slot, update, &state->workload).code;
@@ -155,6 +156,40 @@ static bool search(struct evd_call *call, struct next *state) {
     return false;
 }
 
+static bool shares_work(const struct evd_stage_rules *rules, const struct evd_stage_rules *other) {
+    return (rules->profile != NULL && other->profile == rules->profile) ||
+           (rules->form != NULL && other->form == rules->form);
+}
+
+static void try_claimed_ahead(struct evd_call *call, struct next *state, const struct evd_study *study) {
+    const struct evd_next_request *request = call->request;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    bool is_wanted = false;
+    for (size_t i = 0; i < summary->claims.count; i++)
+        is_wanted |= summary->claims.items[i].is_ahead;
+    if (!is_wanted || (!request->include_skipped && evd_skip_find(study, call->ids.stage, call->caller) != NULL))
+        return;
+    const struct evd_pool_entry *entry = evd_pool_entry_of(state->rules, study, evd_call_arena(call));
+    if (entry->random_key != 0 && !evd_uuids_contain(entry->reviewers, call->caller))
+        (void)try_study(call, state, study, (enum evd_slot_kind)entry->kind.value);
+}
+
+/* With no free study left, a reviewer who is waiting comes before one who has only claimed ahead. */
+static void take_claimed_ahead(struct evd_call *call, struct next *state) {
+    for (size_t i = 0; i < state->workflow->count && state->found == NULL; i++) {
+        const struct evd_stage_rules *other = &state->workflow->stages[i];
+        if (!shares_work(state->rules, other)) continue;
+        const struct evd_value stage = {.kind = EVD_VALUE_UUID, .uuid = other->stage->base.id};
+        struct evd_scan scan = {
+            .index = EVD_INDEX_claims_of_stage, .equal = &stage, .equal_count = 1, .limit = LARGEST_PAGE};
+        const struct evd_study *const *studies;
+        size_t count;
+        evd_reader_scan(call, &scan, &studies, &count);
+        for (size_t at = 0; at < count && state->found == NULL; at++)
+            try_claimed_ahead(call, state, studies[at]);
+    }
+}
+
 /* Why the stage offers no new study at all, if so. */
 static enum evd_empty_reason closed_reason(struct evd_call *call, const struct next *state) {
     struct evd_slot slot = {state->rules, state->rules->profile != NULL ? EVD_SLOT_PROFILE : EVD_SLOT_FORM};
@@ -180,6 +215,9 @@ static void next_read(struct evd_call *call) {
     if (state->found != NULL || state->reason != EVD_NONE_OF_empty_reason) return;
     state->needs_fill = evd_pool_needs_fill(call, state->workflow, state->rules);
     state->reason = search(call, state) ? (enum evd_empty_reason)state->cursor.reason.value : EVD_EMPTY_SEARCHING;
+    const struct evd_next_request *request = call->request;
+    if (!request->is_ahead && state->reason >= EVD_EMPTY_ALL_TAKEN && state->reason != EVD_EMPTY_SEARCHING)
+        take_claimed_ahead(call, state);
 }
 
 static struct evd_outcome next_refuse(struct evd_call *call) {
@@ -200,9 +238,8 @@ static void move_cursor(struct evd_call *call, const struct next *state) {
 static evd_uuid completed_sibling(const struct evd_stage_rules *rules) {
     for (size_t i = 0; i < rules->workflow->count && rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED; i++) {
         const struct evd_stage_rules *other = &rules->workflow->stages[i];
-        bool shares = (rules->profile != NULL && other->profile == rules->profile) ||
-                      (rules->form != NULL && other->form == rules->form);
-        if (shares && other->stage->status.value == EVD_STAGE_STATUS_COMPLETED) return other->stage->base.id;
+        if (shares_work(rules, other) && other->stage->status.value == EVD_STAGE_STATUS_COMPLETED)
+            return other->stage->base.id;
     }
     return evd_uuid_nil();
 }
@@ -213,7 +250,7 @@ static void next_derive(struct evd_call *call) {
     struct evd_next_receipt receipt = {.command_id = call->command_id, .stamp = call->stamp};
     if (state->found != NULL) {
         receipt.study = state->found->study->base.id;
-        receipt.claim = evd_claim_take(call, state->slot, state->found->study, request->page);
+        receipt.claim = evd_claim_take(call, state->slot, state->found->study, request->page, request->is_ahead);
         evd_study_update_write(call, state->found);
     } else {
         receipt.reason = evd_name_of(state->reason);

@@ -86,6 +86,13 @@ types:
       blindedScreening: Present when the stage has a profile and the caller is neither an administrator nor a reconciler.
       extraction: Null when the stage has no form, or with `blindedScreening`.
       reviewers: Reviewers with work on these studies, by id.
+      ownScreening: Present when the stage has a profile and the caller is a reviewer.
+  own_screening:
+    description: The caller's part of the screening.
+    members:
+      screened: The caller's votes that count.
+      left: Studies that need a vote which the caller could give, including those that are skipped or that a colleague has open.
+      batched: The stage uses batches, and `left` includes the studies that are not open yet.
   blinded_progress:
     description: Screening totals that do not depend on how anyone voted.
     members: {untouched: No vote yet., started: At least one vote.}

@@ -39,6 +39,28 @@ static void blind(struct evd_stage_progress *view, struct evd_arena *arena) {
     view->extraction = NULL;
 }
 
+/* A tie that needs a third vote adds to both terms of `left`, so its two voters learn nothing from it. */
+static struct evd_own_screening *own_screening(struct evd_call *call, const struct progress *state) {
+    struct evd_own_screening own = {.left = state->totals->need_votes,
+                                    .is_batched = evd_stage_is_batched(state->rules)};
+    for (size_t i = 0; i < state->totals->reviewers.count; i++) {
+        const struct evd_reviewer_totals *row = &state->totals->reviewers.items[i];
+        if (!evd_uuid_equal(row->reviewer, call->caller)) continue;
+        own.screened = row->included + row->excluded;
+        own.left -= row->left_to_others;
+    }
+    return evd_arena_copy(evd_call_arena(call), &own, sizeof own);
+}
+
+static struct evd_reviewer_progress row_of(const struct evd_reviewer_totals *totals) {
+    return (struct evd_reviewer_progress){.reviewer = totals->reviewer,
+                                          .included = totals->included,
+                                          .excluded = totals->excluded,
+                                          .incomplete = totals->incomplete,
+                                          .completed = totals->completed,
+                                          .needs_updating = totals->needs_updating};
+}
+
 static void progress_derive(struct evd_call *call) {
     const struct progress *state = call->state;
     const struct evd_stage_totals *totals = state->totals;
@@ -48,12 +70,14 @@ static void progress_derive(struct evd_call *call) {
         .studies = totals->studies,
         .screening = evd_uuid_is_nil(state->rules->settings->profile) ? NULL : totals->screening,
         .extraction = evd_uuid_is_nil(state->rules->settings->form) ? NULL : totals->extraction,
-        .reviewers = {totals->reviewers.items, 0}};
+        .reviewers = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_reviewer_progress, totals->reviewers.count), 0}};
+    if (view.screening != NULL && evd_authority_has(call->membership, EVD_CAN_EXTRACT))
+        view.own_screening = own_screening(call, state);
     if (view.screening != NULL && !evd_view_sees_others(call)) blind(&view, evd_call_arena(call));
     /* Not reconcilers: these rows could reveal who wrote a candidate. */
     bool sees_others = evd_authority_has(call->membership, EVD_CAN_ADMINISTER);
     for (size_t i = 0; i < totals->reviewers.count; i++) {
-        struct evd_reviewer_progress row = totals->reviewers.items[i];
+        struct evd_reviewer_progress row = row_of(&totals->reviewers.items[i]);
         bool has_work = row.included + row.excluded + row.incomplete + row.completed + row.needs_updating > 0;
         if (has_work && (sees_others || evd_uuid_equal(row.reviewer, call->caller)))
             view.reviewers.items[view.reviewers.count++] = row;

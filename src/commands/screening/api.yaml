@@ -4,6 +4,9 @@ tags:
 parameters:
   profile: The screening profile's id.
 
+queries:
+  choice: "Only these votes. `maybe`: an Include with `unsure`; `include`: one without."
+
 operations:
   CreateProfile:
     tag: Screening
@@ -94,9 +97,30 @@ operations:
     description: |
       At most 100 per page.
     response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, voteCount: 2, updating: false, own: null, outcome: {profileVersion: 1, candidateResult: Conflict, finalResult: Conflict, includes: 1, excludes: 1, needed: 2, inputs: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1]}}], next: null}
+  ListOwnVotes:
+    tag: Screening
+    summary: List my votes in a stage
+    description: |
+      Newest first. Replaced and withdrawn votes, and studies that have left the stage, are left out, so a page can be
+      short and still have a `next`.
+    response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, vote: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, unsure: true, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}], next: null}
+  GetHighlights:
+    tag: Screening
+    summary: Read the highlighted terms
+    description: |
+      The words and phrases that a client marks in the studies of every screening stage.
+    response: {version: 1, include: [random*, double blind], exclude: [mice]}
+  SetHighlights:
+    tag: Screening
+    summary: Replace the highlighted terms
+    description: |
+      They apply at once, and no vote is affected.
+    request: {baseVersion: 0, include: [random*, double blind], exclude: [mice]}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 1}
 
 members:
   screening: One entry for each profile under which somebody has voted.
+  unsure: A Maybe. Only with `include`, and it counts as an Include.
 
 enums:
   verdict: A screening decision.
@@ -251,3 +275,22 @@ types:
       claim: "The claim on the dependent form."
       session: "The completed form."
       copyId: "Where the answers are stored when the form's slot was refused."
+  own_vote_view:
+    description: "The caller's vote on a study."
+    members:
+      vote: "The vote."
+      outdated: "It stopped counting when the profile was published again."
+  own_vote_page:
+    description: "One page of the caller's votes."
+  highlights_view:
+    description: "Terms to mark. Each matches whole words, ignoring case and accents; `*` stands for the rest of a word."
+    members:
+      version: "0: never set."
+      include: "Terms that suggest inclusion."
+      exclude: "Terms that suggest exclusion."
+  set_highlights_request:
+    description: "All of the project's highlighted terms."
+    members:
+      baseVersion: "The `version` that was read."
+      include: "Terms that suggest inclusion."
+      exclude: "Terms that suggest exclusion."

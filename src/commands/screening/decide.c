@@ -48,6 +48,7 @@ static void read_unneeded_claim(struct evd_call *call, struct deciding *state, c
 
 static void read_vote(struct evd_call *call, struct deciding *state, const struct evd_decide_request *request) {
     state->decision = DECISION_OF(request);
+    state->decision.unsure = request->unsure;
     read_decision(call, state);
     if (state->at.update == NULL) return;
     const struct evd_stage_rules *dependent =
@@ -137,7 +138,7 @@ static void claim_dependent(struct evd_call *call, const struct deciding *state,
     enum evd_outcome_code code = evd_claim_refuse(call, slot, state->at.update, &state->workload).code;
     receipt->dependent_claim = evd_text_from(evd_outcome_entry_of(code)->name);
     if (code != EVD_OK) return;
-    receipt->claim = evd_claim_take(call, slot, state->at.update->study, evd_uuid_nil());
+    receipt->claim = evd_claim_take(call, slot, state->at.update->study, evd_uuid_nil(), false);
     evd_workload_write(call, &state->workload, call->ids.study);
 }
 

@@ -1,5 +1,6 @@
 /* A study's votes and outcome, the outcome's history, and the conflicts that await adjudication. */
-#include "commands/support.h"
+#include "commands/screening/views.h"
+
 #include "evidenced/domain/blinding.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
@@ -11,7 +12,7 @@ enum { CONFLICT_PAGE = 100 };
 _Static_assert((EVD_LIMIT_SUMMARY_MEMBERS + 1) * CONFLICT_PAGE <= EVD_LIMIT_READ_KEYS,
                "a page's decisions fit one get");
 
-static struct evd_decision_view *decision_view(struct evd_call *call, const struct evd_decision *decision) {
+struct evd_decision_view *evd_decision_view_of(struct evd_call *call, const struct evd_decision *decision) {
     if (decision == NULL) return NULL;
     struct evd_decision_view view = {.id = decision->base.id,
                                      .author = decision->author,
@@ -27,6 +28,7 @@ static struct evd_decision_view *decision_view(struct evd_call *call, const stru
                                      .origin = decision->origin,
                                      .overrule_reason = decision->overrule_reason,
                                      .withdrawn = decision->withdrawn,
+                                     .unsure = decision->unsure,
                                      .at = decision->decided_at};
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
@@ -72,11 +74,11 @@ static void show_screening(struct evd_call *call, const struct evd_record *recor
                                         .updating = !evd_screening_is_current(entry, state->profile)};
     if (state->profile->published_seq > 0 && evd_screening_is_visible(call->membership, outcome)) {
         view->outcome = outcome;
-        view->adjudication = decision_view(call, state->decisions[at][entry->votes.count]);
+        view->adjudication = evd_decision_view_of(call, state->decisions[at][entry->votes.count]);
         view->votes.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_decision_view, entry->votes.count);
     }
     for (size_t i = 0; i < entry->votes.count; i++) {
-        struct evd_decision_view *vote = decision_view(call, state->decisions[at][i]);
+        struct evd_decision_view *vote = evd_decision_view_of(call, state->decisions[at][i]);
         if (vote != NULL && evd_uuid_equal(vote->author, call->caller)) view->own = vote;
         if (vote != NULL && view->votes.items != NULL) view->votes.items[view->votes.count++] = *vote;
     }
@@ -104,10 +106,11 @@ const struct evd_command evd_command_get_screening = {
 static void show_outcome(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_outcome_version *version = (const struct evd_outcome_version *)record;
     const struct screening *state = call->state;
-    *(struct evd_outcome_view *)ret_item = (struct evd_outcome_view){.seq = version->seq,
-                                                                     .at = version->recorded_at,
-                                                                     .outcome = version->outcome,
-                                                                     .cause = decision_view(call, state->causes[at])};
+    *(struct evd_outcome_view *)ret_item =
+        (struct evd_outcome_view){.seq = version->seq,
+                                  .at = version->recorded_at,
+                                  .outcome = version->outcome,
+                                  .cause = evd_decision_view_of(call, state->causes[at])};
 }
 
 static const struct evd_list_view conflicts = {

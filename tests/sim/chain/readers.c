@@ -64,7 +64,7 @@ static study_set offered(struct chain *chain, unsigned stage, unsigned probe) {
         CHAIN_EXPECT(chain, (found >> study & 1) == 0, "next offers study %u again", study);
         found |= 1U << study;
         chain_select(chain, stage, study);
-        chain_must(chain, &evd_command_skip_study, probe, NULL);
+        chain_must(chain, &evd_command_skip_study, probe, json_of("{}"));
     }
 }
 

@@ -194,7 +194,7 @@ static const struct {
 } completions[] = {
     {"evidencectl _",
      "project member invitation whoami sign-in-link person import search duplicates study retrieval profile "
-     "conflict form policy definition stage change claim batch session history draft task query "
+     "highlights conflict form policy definition stage change claim batch session history draft task query "
      "prisma agreement export bulk-update adoption operation fence backup restore recovery "
      "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
