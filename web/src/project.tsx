@@ -6,6 +6,7 @@ import { nullIfMissing, ProjectApi } from './api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from './context';
 import { useInbox } from './review/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
+import { UnsentVotes } from './screening/unsent-votes';
 import { Badge, Card, Empty, Loaded, Note, Page } from './ui/layout';
 import { useRead } from './ui/query';
 
@@ -83,6 +84,7 @@ function Workspace({ name }: { name: string }) {
             ))}
           </div>
         )}
+        <UnsentVotes />
         {match ? <match.route.page {...match.props} /> : <NotFound />}
       </main>
     </div>

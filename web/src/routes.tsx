@@ -28,6 +28,7 @@ import { NextPage } from './review/next';
 import { ScreenPage } from './review/screen';
 import { StudiesPage, StudyPage } from './review/studies';
 import { WorkPage } from './review/work';
+import { MyVotesPage } from './screening/my-votes';
 
 export type PageProps = { stage: Schemas['StageView']; study: string; id: string };
 
@@ -51,6 +52,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'work', page: WorkPage, label: 'My work' },
       { path: 'next/:stage', page: NextPage, parent: 'work' },
       { path: 'screen/:stage/:study', page: ScreenPage, parent: 'work' },
+      { path: 'votes/:stage', page: MyVotesPage, parent: 'work' },
       { path: 'extract/:stage/:study', page: ExtractPage, parent: 'work' },
       { path: 'studies', page: StudiesPage, label: 'Studies' },
       { path: 'studies/:study', page: StudyPage, parent: 'studies' },

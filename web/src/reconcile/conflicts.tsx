@@ -6,8 +6,10 @@ import { Assignment } from '../leading/assignment';
 import { MergedOutcomes } from '../leading/merged-outcomes';
 import { DecisionPanel, loadScreening, type Decision } from '../review/decision';
 import { StudyText } from '../review/study';
+import { reasonText } from '../screening/vote';
+import { VoteBadge } from '../screening/vote-badge';
 import { Button, Field } from '../ui/controls';
-import { count, titleOf, words } from '../ui/format';
+import { count, titleOf } from '../ui/format';
 import { useNavigate } from '../ui/hooks';
 import { useRead } from '../ui/query';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
@@ -91,15 +93,9 @@ function Vote({
   label: string;
   profile: Schemas['ProfileView'];
 }) {
-  const reason = profile.definition?.exclusionReasons?.find(({ id }) => id === vote.reason);
-  const details =
-    vote.subReasons?.map((id) => reason?.subReasons?.find((option) => option.id === id)?.label ?? id) ?? [];
   return (
-    <Card
-      title={`Reviewer ${label}`}
-      actions={<Badge tone={vote.decision === 'include' ? 'good' : 'bad'}>{words(vote.decision)}</Badge>}
-    >
-      {vote.reason && <p>{[reason?.label ?? vote.reason, ...details].join(' · ')}</p>}
+    <Card title={`Reviewer ${label}`} actions={<VoteBadge vote={vote} />}>
+      {vote.reason && <p>{reasonText(vote, profile)}</p>}
       {vote.notes && <p class="muted lines">{vote.notes}</p>}
     </Card>
   );

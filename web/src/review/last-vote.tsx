@@ -1,18 +1,21 @@
-// The way back after a slip of the finger.
-import type { Schemas } from '@evidenced/client';
+// Says what the last key press did.
 import { useProject } from '../context';
+import type { VoteChoice } from '../screening/vote';
 
 /** By stage, since the page was loaded. */
-export const lastVotes = new Map<string, { study: string; decision: Schemas['Verdict'] }>();
+export const lastVotes = new Map<string, { study: string; choice: VoteChoice | 'skip' }>();
 
-export function LastVote({ stage }: { stage: string }) {
+const VOTED = { include: 'to include', maybe: 'Maybe on', exclude: 'to exclude' };
+
+export function LastVote({ stage, otherwise }: { stage: string; otherwise: string }) {
   const { link } = useProject(),
     vote = lastVotes.get(stage);
-  return vote ? (
+  if (!vote) return <>{otherwise}</>;
+  if (vote.choice === 'skip') return <>You skipped the previous study.</>;
+  return (
     <>
-      You voted to {vote.decision} the previous study. <a href={link('screen', stage, vote.study)}>Change that vote</a>
+      You voted {VOTED[vote.choice]} the previous study.{' '}
+      <a href={link('screen', stage, vote.study)}>Change that vote</a>
     </>
-  ) : (
-    <>&nbsp;</>
   );
 }

@@ -3,24 +3,10 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { QueuePage } from '../screening/queue-page';
 import { onAbort, useLoad } from '../ui/hooks';
-import { Card, Empty, Loaded, Page } from '../ui/layout';
-import { LastVote } from './last-vote';
-
-const REASONS: Record<Schemas['EmptyReason'], string> = {
-  poolEmpty: 'No study needs a reviewer here. More may arrive from an import or an earlier stage.',
-  needsOthers: 'You have done your part. The remaining studies need another reviewer.',
-  allTaken: 'Your colleagues are working on all the remaining studies.',
-  onlySkipped: 'Only the studies you skipped are left.',
-  updating: 'The stage is being updated. Check again in a moment.',
-  searching: 'No study has been found yet.',
-  limitReached: 'Complete some of your unfinished studies first.',
-  notPublished: 'This stage has not been published yet.',
-  stageCompleted: 'This stage is completed.',
-};
-
-const SHARED_STAGE_COMPLETED =
-  'The remaining studies also belong to a completed stage. Ask an administrator to reopen it.';
+import { Loaded, Page } from '../ui/layout';
+import { NothingLeft } from './nothing-left';
 
 /** Claims the study until `signal` aborts. Call the result once a vote, Save or skip has ended the claim. */
 export async function holdClaim(
@@ -28,8 +14,10 @@ export async function holdClaim(
   stage: string,
   study: string,
   signal: AbortSignal,
+  onClaimed?: (view: Schemas['ClaimView']) => void,
 ): Promise<() => void> {
   let { claim } = ok(await api.client.claims.open({ project: api.project, stage, study }, { signal }));
+  if (claim) onClaimed?.(claim.view);
   onAbort(signal, () => claim?.leave(true));
   return () => {
     claim?.stop();
@@ -37,7 +25,7 @@ export async function holdClaim(
   };
 }
 
-export function NextPage({ stage }: { stage: Schemas['StageView'] }) {
+function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
   const [includeSkipped, setIncludeSkipped] = useState(false);
   const next = useLoad(
@@ -46,37 +34,19 @@ export function NextPage({ stage }: { stage: Schemas['StageView'] }) {
         await api.client.claims.next({ project: api.project, stage: stage.id }, { includeSkipped, signal }),
       );
       claim?.stop();
-      if (claim && !signal.aborted)
-        location.replace(link(claim.view.kind === 'formSlot' ? 'extract' : 'screen', stage.id, claim.view.studyId));
+      if (claim && !signal.aborted) location.replace(link('extract', stage.id, claim.view.studyId));
       return receipt;
     },
     [includeSkipped],
   );
   return (
-    <Page title={stage.name} lead={<LastVote stage={stage.id} />}>
+    <Page title={stage.name}>
       <Loaded from={next}>
-        {({ reason, ownWorkLeft, completedStageId }) =>
-          reason && (
-            <Card>
-              <Empty>
-                <strong>Nothing to review right now</strong>
-                {completedStageId ? SHARED_STAGE_COMPLETED : REASONS[reason]}
-                {ownWorkLeft && ' You still have unfinished studies in your work list.'}
-              </Empty>
-              <div class="row centered">
-                <a class="button primary" href={link()}>
-                  Back to my work
-                </a>
-                {reason === 'onlySkipped' ? (
-                  <button onClick={() => setIncludeSkipped(true)}>Review a skipped study</button>
-                ) : (
-                  <button onClick={next.reload}>Check again</button>
-                )}
-              </div>
-            </Card>
-          )
-        }
+        {(receipt) => <NothingLeft receipt={receipt} onCheck={next.reload} onSkipped={() => setIncludeSkipped(true)} />}
       </Loaded>
     </Page>
   );
 }
+
+export const NextPage = ({ stage }: { stage: Schemas['StageView'] }) =>
+  stage.profileId ? <QueuePage stage={stage} /> : <NextFormPage stage={stage} />;

@@ -1,4 +1,6 @@
 import type { Schemas } from '@evidenced/client';
+import { OwnProgress } from '../screening/own-progress';
+import { count } from '../ui/format';
 
 type Segment = [label: string, studies: number, tone: string];
 
@@ -69,6 +71,27 @@ export function ProgressBars({
         />
       )}
       {!complete && <small>These numbers are partial: the studies are still being counted.</small>}
+    </>
+  );
+}
+
+/** The reviewer's own part first. A bar of the studies that have a vote would look full before they have cast one. */
+export function ReviewerProgress({ progress }: { progress: Schemas['StageProgress'] }) {
+  const { blindedScreening, studies } = progress;
+  return (
+    <>
+      <OwnProgress progress={progress} />
+      {blindedScreening ? (
+        <small>
+          The whole team: {blindedScreening.started.toLocaleString('en')} of {count(studies, 'study', 'studies')} with
+          at least one vote.
+        </small>
+      ) : (
+        <>
+          <small>The whole team:</small>
+          <ProgressBars progress={progress} blinded />
+        </>
+      )}
     </>
   );
 }

@@ -1,74 +1,75 @@
+// Voting on one particular study, or changing that vote.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
+import { Desk } from '../screening/desk';
+import { choiceOf, type Decision } from '../screening/vote';
+import { VoteBadge } from '../screening/vote-badge';
 import { Button } from '../ui/controls';
 import { useLoad, useNavigate } from '../ui/hooks';
-import { Loaded, Page } from '../ui/layout';
-import { DecisionPanel, loadScreening, type Decision } from './decision';
-import { LastVote, lastVotes } from './last-vote';
+import { Loaded, Note, Page } from '../ui/layout';
+import { useQueryState } from '../ui/location';
+import { loadScreening } from './decision';
+import { lastVotes } from './last-vote';
 import { holdClaim } from './next';
-import { StudyText } from './study';
 
 export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api, link } = useProject(),
+    { votes } = api.client,
     navigate = useNavigate(),
+    [{ from }] = useQueryState(),
     ids = { stage: stage.id, study };
   const page = useLoad(async (signal) => {
+    await votes.settled();
     const screening = await loadScreening(api, stage, study);
-    return { ...screening, endClaim: screening.state.own ? null : await holdClaim(api, stage.id, study, signal) };
+    let skipNotes: string | undefined;
+    const keepNotes = (claim: Schemas['ClaimView']) => (skipNotes = claim.skipNotes);
+    const endClaim = screening.state.own ? null : await holdClaim(api, stage.id, study, signal, keepNotes);
+    return { ...screening, endClaim, skipNotes };
   });
+  const refused = votes.list(api.project).find((vote) => vote.stage === stage.id && vote.study === study);
 
   function advance() {
     page.value?.endClaim?.();
-    navigate(link('next', stage.id));
+    if (refused) votes.discard(refused.id);
+    navigate(link(from === 'votes' ? 'votes' : 'next', stage.id));
   }
 
   async function vote(body: Decision) {
     await api.post('/stages/{stage}/studies/{study}/decision', ids, body);
-    lastVotes.set(stage.id, { study, decision: body.decision });
+    lastVotes.set(stage.id, { study, choice: choiceOf(body) });
     advance();
   }
 
   async function withdraw(baseDecision: string) {
     await api.post('/stages/{stage}/studies/{study}/decision/withdraw', ids, { baseDecision });
     lastVotes.delete(stage.id);
-    navigate(link('studies', study));
+    navigate(from === 'votes' ? link('votes', stage.id) : link('studies', study));
   }
 
-  const skip = () => api.post('/stages/{stage}/studies/{study}/skip', ids).then(advance);
+  const skip = (notes?: string) => api.post('/stages/{stage}/studies/{study}/skip', ids, { notes }).then(advance);
   return (
-    <Page
-      title={stage.name}
-      lead={
-        lastVotes.has(stage.id) && !page.value?.state.own ? (
-          <LastVote stage={stage.id} />
-        ) : (
-          'Other reviewers do not see your vote.'
-        )
-      }
-    >
+    <Page title={stage.name} lead="Other reviewers do not see your vote.">
       <Loaded from={page}>
-        {({ record, profile, state }) => (
-          <div class="columns reading">
-            <StudyText study={record} />
-            <div class="stack">
-              <DecisionPanel
-                profile={profile}
-                earlier={state.own}
-                onDecide={vote}
-                onSkip={state.own ? undefined : skip}
-              />
-              {state.own && (
-                <div>
-                  <Button
-                    confirm="Withdraw your vote? The study will need another."
-                    onClick={() => withdraw(state.own!.id)}
-                  >
-                    Withdraw my vote
-                  </Button>
-                </div>
-              )}
-            </div>
-          </div>
+        {({ record, profile, state: { own }, skipNotes }) => (
+          <Desk
+            study={record}
+            profile={profile}
+            initial={refused?.body ?? own ?? { notes: skipNotes }}
+            baseDecision={own?.id}
+            onDecide={vote}
+            onSkip={own ? undefined : skip}
+          >
+            {own && (
+              <Note>
+                <span class="grow">
+                  You voted <VoteBadge vote={own} />. A new vote replaces it.
+                </span>
+                <Button confirm="Withdraw your vote? The study will need another." onClick={() => withdraw(own.id)}>
+                  Withdraw my vote
+                </Button>
+              </Note>
+            )}
+          </Desk>
         )}
       </Loaded>
     </Page>

@@ -3,19 +3,36 @@ import { useProject } from '../context';
 import { titleOf } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, PagedList } from '../ui/layout';
-import { ProgressBars } from './progress';
+import { ProgressBars, ReviewerProgress } from './progress';
 
 function StageCard({ stage }: { stage: Schemas['StageView'] }) {
   const { api, archived, link, hasRole } = useProject();
   const progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', { stage: stage.id }));
+  const own = progress.value?.ownScreening;
   const start = !archived && hasRole('reviewer') && stage.source !== 'external' && (
     <a class={`button ${progress.value?.studies ? 'primary' : ''}`} href={link('next', stage.id)}>
       {stage.profileId ? 'Screen studies' : 'Extract data'}
     </a>
   );
   return (
-    <Card title={stage.name} actions={stage.status === 'Active' ? start : <Badge tone="good">{stage.status}</Badge>}>
-      <Loaded from={progress}>{(value) => <ProgressBars progress={value} blinded={hasRole('reviewer')} />}</Loaded>
+    <Card
+      title={stage.name}
+      actions={
+        <>
+          {Boolean(own?.screened) && <a href={link('votes', stage.id)}>My votes</a>}
+          {stage.status === 'Active' ? start : <Badge tone="good">{stage.status}</Badge>}
+        </>
+      }
+    >
+      <Loaded from={progress}>
+        {(value) =>
+          own && stage.source !== 'external' ? (
+            <ReviewerProgress progress={value} />
+          ) : (
+            <ProgressBars progress={value} blinded={hasRole('reviewer')} />
+          )
+        }
+      </Loaded>
     </Card>
   );
 }

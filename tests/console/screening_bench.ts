@@ -1,0 +1,57 @@
+// Milliseconds from a key press to the frame that shows the next abstract, at one vote a second, for argv[2] votes.
+import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
+import type { Browser } from 'playwright-core';
+import { Daemon } from '../http/support/daemon.js';
+import { Review } from '../http/support/review.js';
+import { body, Screening } from '../http/support/screening.js';
+import { launch, newProfile, sees } from './browser.js';
+
+const VOTES = Number(process.argv[2]), ADDED_MS = 100, TARGET_RATIO = 1.5;
+const ABSTRACT = 'Adults with asthma were randomised to breathing exercises or usual care and followed for one year. '.repeat(18);
+
+/** Runs in the page. Resolves after the first frame in which the title differs. */
+function timeNextKey(): Promise<number> {
+  const title = () => document.querySelector('article h2')?.textContent, before = title();
+  return new Promise(resolve => addEventListener('keydown', ({ timeStamp }) => {
+    const observer = new MutationObserver(() => {
+      if (!title() || title() === before) return;
+      observer.disconnect();
+      requestAnimationFrame(() => window.setTimeout(() => resolve(performance.now() - timeStamp)));
+    });
+    observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+  }, { once: true, capture: true }));
+}
+
+async function measure(daemon: Daemon, browser: Browser, latency: number): Promise<Record<'latency' | 'median' | 'p95' | 'max', number>> {
+  const review = await Review.create(daemon), reviewer = await review.member('reviewer');
+  await review.addStudies(Array.from({ length: VOTES + 10 }, (_, i) => ({ title: `Trial ${i}`, abstract: ABSTRACT })));
+  await body(review.admin.post(`${review.path}/highlights`, { baseVersion: 0, include: ['random*', 'asthma'], exclude: ['usual care'] }));
+  const { stage } = await Screening.add(review, { agreement: { mode: 'dual' }, criteria: 'Randomised trials in adults.' });
+  const page = await newProfile(browser), devtools = await page.context().newCDPSession(page), times: number[] = [];
+  await devtools.send('Network.enable');
+  await devtools.send('Network.emulateNetworkConditions', { offline: false, latency, downloadThroughput: -1, uploadThroughput: -1 });
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/next/${stage}?token=${reviewer.token}`);
+  await page.locator('article mark').first().waitFor();
+  for (let vote = 0, due = performance.now(); vote < VOTES; vote++) {
+    const timed = page.evaluate(timeNextKey);
+    await setTimeout(Math.max(100, (due += 1000) - performance.now()));
+    await page.keyboard.press('ie'[vote % 2]!);
+    times.push(await timed);
+  }
+  await sees(page, `You have screened ${VOTES}, 10 are left`);
+  await page.context().close();
+  times.sort((a, b) => a - b);
+  const quantile = (share: number) => Math.round(times[Math.ceil(share * VOTES) - 1]! * 10) / 10;
+  return { latency, median: quantile(0.5), p95: quantile(0.95), max: quantile(1) };
+}
+
+assert.ok(VOTES > 0 && VOTES < 500, 'give a number of votes below 500');
+const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+try {
+  const direct = await measure(daemon, browser, 0), delayed = await measure(daemon, browser, ADDED_MS);
+  console.table([direct, delayed]);
+  console.log(`Ratio of the medians: ${(delayed.median / direct.median).toFixed(2)} (target: at most ${TARGET_RATIO})`);
+} finally {
+  await Promise.all([browser.close(), daemon.done()]);
+}

@@ -1,0 +1,89 @@
+// What a person has entered for one study before deciding, and the commands that decide.
+import type { Schemas } from '@evidenced/client';
+import type { RefObject } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { useAction, type Action } from '../ui/hooks';
+import { useShortcuts } from './shortcuts';
+import type { Decision, VoteChoice } from './vote';
+
+export type Entered = Pick<Decision, 'reason' | 'subReasons' | 'notes'>;
+
+export type BallotOptions = {
+  profile: Schemas['ProfileView'];
+  /** The entries start over from `initial` when this changes. */
+  subject?: unknown;
+  initial?: Entered | null;
+  /** The decision that this one replaces. */
+  baseDecision?: string;
+  offersMaybe?: boolean;
+  onDecide: (decision: Decision) => unknown;
+  onSkip?: (notes?: string) => unknown;
+  onUndo?: () => unknown;
+};
+
+export type Ballot = {
+  profile: Schemas['ProfileView'];
+  action: Action;
+  entered: Entered;
+  enter: (changes: Entered) => void;
+  /** Only those that are offered. */
+  commands: Partial<Record<VoteChoice | 'skip' | 'undo', () => unknown>>;
+  /** The element around the reasons and the note. */
+  fields: RefObject<HTMLDivElement>;
+};
+
+const SKIP_NOTE_BYTES = 4000;
+
+export function useBallot(options: BallotOptions): Ballot {
+  const { profile, subject, initial, baseDecision, offersMaybe, onDecide, onSkip, onUndo } = options;
+  const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
+  const [edits, setEdits] = useState<{ subject: unknown; entered: Entered }>();
+  const entered = edits && edits.subject === subject ? edits.entered : (initial ?? {});
+  const enter = (changes: Entered) => setEdits({ subject, entered: { ...entered, ...changes } });
+  const chosen = exclusionReasons.find(({ id }) => id === entered.reason);
+  const notes = entered.notes || undefined;
+  const action = useAction();
+  const fields = useRef<HTMLDivElement>(null);
+
+  function decide(choice: VoteChoice) {
+    if (choice === 'exclude' && reasonRequired && !chosen) {
+      fields.current?.querySelector('input')?.focus();
+      throw new Error('Choose a reason for the exclusion first.');
+    }
+    return onDecide({
+      decision: choice === 'exclude' ? 'exclude' : 'include',
+      unsure: choice === 'maybe' || undefined,
+      profileVersion: profile.publishedVersion!,
+      baseDecision,
+      notes,
+      ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
+    });
+  }
+
+  function skip() {
+    if (new Blob([notes ?? '']).size > SKIP_NOTE_BYTES)
+      throw new Error('This note is too long for a skip. Shorten it.');
+    return onSkip?.(notes);
+  }
+
+  const commands: Ballot['commands'] = {
+    include: () => decide('include'),
+    maybe: offersMaybe ? () => decide('maybe') : undefined,
+    exclude: () => decide('exclude'),
+    skip: onSkip && skip,
+    undo: onUndo,
+  };
+  useShortcuts({
+    ...Object.fromEntries(
+      Object.entries(commands).map(([name, command]) => [name[0], command && (() => action.run(command))]),
+    ),
+    ...Object.fromEntries(
+      exclusionReasons.map(({ id }, index) => [
+        index + 1,
+        () => enter({ reason: id === chosen?.id ? undefined : id, subReasons: [] }),
+      ]),
+    ),
+    n: () => fields.current?.querySelector('textarea')?.focus(),
+  });
+  return { profile, action, entered, enter, commands, fields };
+}

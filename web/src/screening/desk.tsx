@@ -1,0 +1,59 @@
+// One study with everything needed to vote on it: the buttons, the criteria, the reasons and the note.
+import type { Schemas } from '@evidenced/client';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { StudyText } from '../review/study';
+import { useBallot, type BallotOptions } from './ballot';
+import { BallotFields } from './ballot-fields';
+import { useHighlights } from './highlights';
+import { HighlightsCard } from './highlights-card';
+import { useShortcuts } from './shortcuts';
+import { VoteButtons } from './vote-buttons';
+
+type Props = BallotOptions & {
+  study: Schemas['StudyView'];
+  /** Shown above the study. */
+  children?: ComponentChildren;
+};
+
+export function Desk({ study, children, ...options }: Props) {
+  const ballot = useBallot({ ...options, offersMaybe: true });
+  const highlights = useHighlights();
+  const criteria = options.profile.definition?.criteria;
+  const [isWide] = useState(() => matchMedia('(min-width: 68rem)').matches);
+  const desk = useRef<HTMLDivElement>(null);
+  useShortcuts({ h: highlights.toggle });
+  useLayoutEffect(() => {
+    if (desk.current!.getBoundingClientRect().top < 0) desk.current!.scrollIntoView();
+  }, [study.id]);
+
+  return (
+    <div class="desk" ref={desk}>
+      <div class="stack">
+        <div class="card stack tight vote-bar">
+          <VoteButtons ballot={ballot} />
+        </div>
+        {children}
+        {/* Whatever is added to `.documents`, such as a full text, stands beside the study where there is room.
+ Children of StudyText stand under its title. */}
+        <div class="documents">
+          <StudyText study={study} matcher={highlights.matcher} />
+        </div>
+        <HighlightsCard highlights={highlights} />
+      </div>
+      <div class="desk-side">
+        {criteria && (
+          <details class="card criteria" open={isWide}>
+            <summary>Eligibility criteria</summary>
+            <p class="lines" tabIndex={0}>
+              {criteria}
+            </p>
+          </details>
+        )}
+        <div class="card desk-fields">
+          <BallotFields ballot={ballot} />
+        </div>
+      </div>
+    </div>
+  );
+}

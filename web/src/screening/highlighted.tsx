@@ -1,0 +1,17 @@
+import type { TermMatch } from './terms';
+
+export type Matcher = (text: string) => TermMatch[];
+
+/** The text with its terms marked. The two kinds differ in sign and underline as well as in colour. */
+export function Highlighted({ text, matcher }: { text: string; matcher?: Matcher }) {
+  const matches = matcher?.(text) ?? [];
+  return (
+    <>
+      {matches.flatMap(({ start, end, kind }, index) => [
+        text.slice(matches[index - 1]?.end ?? 0, start),
+        <mark class={`term ${kind}`}>{text.slice(start, end)}</mark>,
+      ])}
+      {text.slice(matches.at(-1)?.end ?? 0)}
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+// The project's highlighted terms, and whether this browser shows them.
+import type { Schemas } from '@evidenced/client';
+import { useMemo, useState } from 'preact/hooks';
+import { useProject } from '../context';
+import { useRead } from '../ui/query';
+import type { Matcher } from './highlighted';
+import { termMatcher } from './terms';
+
+export type Highlights = {
+  terms?: Schemas['HighlightsView'];
+  /** Missing while the terms load, and when highlighting is off. */
+  matcher?: Matcher;
+  shown: boolean;
+  toggle: () => void;
+  reload: () => Promise<void>;
+};
+
+/** How soon an open page follows a change of the terms or the criteria. */
+export const REFRESH_MS = 30_000;
+const HIDDEN = 'evidenced:highlightsHidden';
+
+export function useHighlights(): Highlights {
+  const { api } = useProject();
+  const [shown, setShown] = useState(() => localStorage.getItem(HIDDEN) === null);
+  const { value: terms, reload } = useRead(['highlights'], () => api.get('/highlights', {}), {
+    refetchInterval: REFRESH_MS,
+  });
+  const matcher = useMemo(() => (terms && shown ? termMatcher(terms) : undefined), [terms, shown]);
+  function toggle() {
+    setShown(!shown);
+    if (shown) localStorage.setItem(HIDDEN, 'true');
+    else localStorage.removeItem(HIDDEN);
+  }
+  return { terms, matcher, shown, toggle, reload };
+}

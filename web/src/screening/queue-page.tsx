@@ -1,0 +1,96 @@
+// Screening one study after another.
+import type { Schemas } from '@evidenced/client';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useProject } from '../context';
+import { LastVote, lastVotes } from '../review/last-vote';
+import { NothingLeft } from '../review/nothing-left';
+import { Button } from '../ui/controls';
+import { useRedraw, useWindowEvent } from '../ui/hooks';
+import { Loaded, Note, Page } from '../ui/layout';
+import { useRead } from '../ui/query';
+import { Desk } from './desk';
+import { REFRESH_MS } from './highlights';
+import { LiveProgress } from './live-progress';
+import { StudyQueue } from './study-queue';
+import { UndoButton } from './undo-button';
+
+function useStudyQueue(stage: Schemas['StageView']): StudyQueue {
+  const { api } = useProject();
+  const redraw = useRedraw();
+  const queue = useMemo(() => new StudyQueue(api, stage, redraw), [api, stage.id]);
+  useLayoutEffect(() => {
+    queue.load();
+    return () => queue.close();
+  }, [queue]);
+  useWindowEvent('online', () => queue.load());
+  return queue;
+}
+
+export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
+  const { api, link } = useProject();
+  const queue = useStudyQueue(stage);
+  const { current, end, steps } = queue;
+  const ids = { profile: stage.profileId! };
+  const profile = useRead(['profile', ids.profile], () => api.get('/profiles/{profile}', ids), {
+    refetchInterval: REFRESH_MS,
+  });
+  useLayoutEffect(() => {
+    if (end?.claim) location.replace(link('extract', stage.id, end.claim.studyId));
+  }, [end]);
+
+  const last = steps.at(-1);
+  if (last) lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice });
+  async function undo() {
+    await queue.undo();
+    if (steps.length === 0) lastVotes.delete(stage.id);
+    queue.onChange();
+  }
+
+  return (
+    <Page
+      title={stage.name}
+      lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
+      actions={
+        <>
+          <LiveProgress stage={stage.id} version={steps.length} />
+          <a href={link('votes', stage.id)}>My votes</a>
+        </>
+      }
+    >
+      {current && profile.value ? (
+        <Desk
+          study={current.record}
+          profile={profile.value}
+          subject={current}
+          initial={current.initial}
+          onDecide={(decision) => queue.decide(current, decision)}
+          onSkip={(notes) => queue.skip(current, notes)}
+          onUndo={undo}
+        >
+          {current.unavailable && (
+            <Note tone="warn">
+              <span class="grow">{current.unavailable}</span>
+              <Button onClick={() => queue.pass()}>Next study</Button>
+            </Note>
+          )}
+        </Desk>
+      ) : (
+        <Loaded<unknown>
+          from={current ? profile : { value: end, error: queue.error, reload: async () => queue.load() }}
+        >
+          {() =>
+            end && (
+              <NothingLeft
+                receipt={end}
+                onCheck={() => queue.load()}
+                onSkipped={() => queue.load({ includeSkipped: true })}
+              >
+                {last && <UndoButton onUndo={undo} />}
+              </NothingLeft>
+            )
+          }
+        </Loaded>
+      )}
+    </Page>
+  );
+}
