@@ -42,7 +42,7 @@ test('progress follows votes into a dependent stage, and reviewers see only thei
     await body(first.decide(person, review.studies[study]!, vote));
   assert.deepEqual((await progress(first)).screening, { untouched: 1, pending: 1, conflict: 1, included: 1, excluded: 0 });
   assert.deepEqual(await progress(first, ada), {
-    complete: true, studies: 4, screening: null, blindedScreening: { untouched: 1, started: 3 }, extraction: null,
+    complete: true, studies: 4, screening: null, blindedScreening: { untouched: 1, started: 3 }, extraction: null, ownScreening: { screened: 3, left: 1 },
     reviewers: [{ reviewerId: ada.id, included: 2, excluded: 1, incomplete: 0, completed: 0, needsUpdating: 0 }],
   });
   assert.equal((await progress(second)).studies, 1);
