@@ -36440,6 +36440,11 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Shown beside the question.
+        section:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: A heading that is shown above the question, and begins a section of the form.
         kind:
           $ref: "#/components/schemas/QuestionKind"
           description: The question kind.
@@ -36556,6 +36561,13 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Shown beside the question.
+        section:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: A heading that is shown above the question, and begins a section of the form.
         kind:
           $ref: "#/components/schemas/QuestionKind"
           description: The question kind.

@@ -246,6 +246,7 @@ members:
   settingsVersion: Which version of the settings is in force, counted from 1.
   skipRefused: Add what can be added and report the rest, instead of all or nothing.
   source: The file's source, as given at import.
+  section: A heading that is shown above the question, and begins a section of the form.
   split: "For multichoice: store one answer per selected option, so that each can have child questions."
   stage: The stage the reviewer is working in.
   stages: The stages that show the form.

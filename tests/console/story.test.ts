@@ -286,16 +286,19 @@ async function drawPrisma() {
 
 async function publishNewVersions() {
   await visit(ada, 'Forms and criteria');
-  const form = card(ada, 'Data extraction'), criteria = card(ada, 'Full text');
-  const { questions } = JSON.parse(await download(ada, form, 'Download'));
+  const criteria = card(ada, 'Full text'), dialog = ada.getByRole('dialog');
+  await click(card(ada, 'Data extraction'), 'Edit the form');
+  const { questions } = JSON.parse(await download(ada, ada, 'Download'));
   await attach(ada, 'form.json', JSON.stringify({ questions: [...questions, { id: 'country', label: 'Country', kind: 'text' }] }));
-  await click(form, 'Preview the change');
-  await sees(form, 'Completed forms2');
-  await sees(form, 'CountryAdded');
-  await audit(ada, 'forms');
-  await click(form, 'Publish');
-  await sees(form, 'Version 2');
+  await textbox(ada, 'Country').waitFor();
+  await click(ada, 'Review and publish');
+  await sees(dialog, 'Completed forms2');
+  await sees(dialog, 'CountryAdded');
+  await click(dialog, 'Publish');
+  await sees(ada, 'Version 2');
+  await visit(ada, 'Forms and criteria');
   await criteria.getByLabel('Eligibility criteria').fill('Randomised trials in adults.');
+  await audit(ada, 'forms');
   await click(criteria, 'Preview the change');
   await sees(criteria, 'Votes cast4');
   await click(criteria, 'Publish');

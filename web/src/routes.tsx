@@ -8,6 +8,7 @@ import { PrismaPage } from './admin/reports';
 import { StagesPage } from './admin/stages';
 import { TeamPage } from './admin/team';
 import { BulkUpdatePage, ImportPage } from './admin/upload';
+import { BuilderPage } from './builder/builder-page';
 import { AgreementPage } from './leading/agreement';
 import { ChangeRequestsPage } from './leading/change-requests';
 import { MoveInPage } from './leading/move-in';
@@ -87,6 +88,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update' },
       { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates' },
       { path: 'forms', page: DefinitionsPage, label: 'Forms and criteria' },
+      { path: 'forms/:id', page: BuilderPage, parent: 'forms' },
       { path: 'stages', page: StagesPage, label: 'Stages' },
       { path: 'stages/:stage', page: StagePage, parent: 'stages' },
       { path: 'new-stage', page: NewStagePage, parent: 'stages' },

@@ -78,6 +78,11 @@ export class Client {
     return this.#tab;
   }
 
+  /** Storage that outlives the tab, for a front end's own unsent input. Each person has their own. */
+  get personalStore(): TextStore {
+    return within(this.#local, `personal:${this.#options.person} `);
+  }
+
   /** Open one's own session on a study's form for typing. */
   async openDraft(options: DraftOptions, patience: Patience = {}): Promise<Opened> {
     const { person, random = Math.random } = this.#options;

@@ -1,8 +1,10 @@
 // What the browser knows about the page and a draft should: hidden, shown again, back online.
 import type { Draft } from './draft/draft.js';
 
+type Watched = Pick<Draft, 'flush' | 'wake'> & { readonly state: Pick<Draft['state'], 'unsent' | 'isKeptHere'> };
+
 /** Let the page's life reach the draft. The answer ends it. */
-export function watchPage(draft: Draft, page: Pick<Window, 'addEventListener' | 'removeEventListener' | 'document'> = window): () => void {
+export function watchPage(draft: Watched, page: Pick<Window, 'addEventListener' | 'removeEventListener' | 'document'> = window): () => void {
   const shown = () => {
     // A hidden page may be closed without a word: what is typed goes now.
     if (page.document.visibilityState === 'hidden') void draft.flush();

@@ -1,6 +1,7 @@
 // The fields of a screening profile's definition, for an uncontrolled form.
 import type { Schemas } from '@evidenced/client';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
+import { LabelList } from '../builder/label-list';
 import { Field, textOf } from '../ui/controls';
 
 type Definition = Schemas['ProfileDefinition'];
@@ -20,13 +21,22 @@ export function editedProfile(definition: Definition, data: FormData): Schemas['
     consensus: data.has('consensus'),
     reasonsMustMatch: data.has('reasonsMustMatch'),
   };
-  return { ...definition, criteria: textOf(data, 'criteria') || undefined, agreement, exclusionReasons };
+  const reasonRequired = data.has('reasonRequired');
+  if (reasonRequired && exclusionReasons.length === 0)
+    throw new Error('Add an exclusion reason, or do not require one.');
+  return {
+    ...definition,
+    criteria: textOf(data, 'criteria') || undefined,
+    agreement,
+    exclusionReasons,
+    reasonRequired,
+  };
 }
 
 /** `nextVersion` makes the ids of new reasons differ from those of removed ones. */
 export function ProfileFields({ definition, nextVersion }: { definition: Definition; nextVersion: number }) {
   const [reasons, setReasons] = useState(definition.exclusionReasons ?? []);
-  const addReason = () => setReasons([...reasons, { id: `v${nextVersion}-reason-${reasons.length + 1}`, label: '' }]);
+  const added = useRef(reasons.length);
   return (
     <div class="columns">
       <div class="stack">
@@ -38,23 +48,25 @@ export function ProfileFields({ definition, nextVersion }: { definition: Definit
           <span>Settle by consensus: an administrator or reconciler may decide conflicts that they voted on</span>
         </label>
         <label class="choice">
+          <input type="checkbox" name="reasonRequired" defaultChecked={definition.reasonRequired} />
+          <span>Every exclusion needs a reason</span>
+        </label>
+        <label class="choice">
           <input type="checkbox" name="reasonsMustMatch" defaultChecked={definition.agreement.reasonsMustMatch} />
           <span>Different exclusion reasons are a conflict</span>
         </label>
       </div>
-      <fieldset class="stack tight">
-        <legend>
-          Exclusion reasons <small>A reworded reason keeps its studies. Empty a field to remove its reason.</small>
-        </legend>
-        {reasons.map(({ id, label }, index) => (
-          <input key={id} name={REASON_PREFIX + id} aria-label={`Exclusion reason ${index + 1}`} defaultValue={label} />
-        ))}
-        <div>
-          <button type="button" onClick={addReason}>
-            Add a reason
-          </button>
-        </div>
-      </fieldset>
+      <div>
+        <LabelList
+          title="Exclusion reasons"
+          hint="A reworded reason keeps its studies."
+          noun="Exclusion reason"
+          items={reasons}
+          newId={() => `v${nextVersion}-reason-${++added.current}`}
+          namePrefix={REASON_PREFIX}
+          onChange={setReasons}
+        />
+      </div>
     </div>
   );
 }

@@ -16,6 +16,7 @@ const REASONS = options({
 const QUESTIONS: Schemas['QuestionInput'][] = [
   {
     id: 'design',
+    section: 'Methods and participants',
     label: 'Study design',
     kind: 'choice',
     required: true,
@@ -38,7 +39,7 @@ const QUESTIONS: Schemas['QuestionInput'][] = [
     kind: 'multichoice',
     options: options({ public: 'Public', industry: 'Industry', charity: 'Charity' }),
   },
-  { id: 'arm', label: 'Study arms', kind: 'unit' },
+  { id: 'arm', section: 'Arms and results', label: 'Study arms', kind: 'unit' },
   { id: 'armSize', label: 'Participants in this arm', kind: 'integer', unit: 'arm', min: '1' },
   { id: 'outcome', label: 'Outcomes', kind: 'unit', help: 'One for each measure and arm.' },
   { id: 'outcomeArm', label: 'Measured in', kind: 'reference', unit: 'outcome', target: 'arm' },
@@ -51,6 +52,7 @@ const QUESTIONS: Schemas['QuestionInput'][] = [
   },
   {
     id: 'bias',
+    section: 'Risk of bias',
     label: 'Risk of bias concerns',
     kind: 'multichoice',
     split: true,

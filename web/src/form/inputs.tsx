@@ -1,8 +1,9 @@
 // The control for each kind of question. Invalid input is passed on as typed, so the draft keeps it and Save explains it.
 import type { Schemas } from '@evidenced/client';
-import { useId, useState } from 'preact/hooks';
+import { useId } from 'preact/hooks';
 import { Choice } from '../ui/controls';
 import { toggled } from '../ui/format';
+import { NumberInput } from './number-input';
 import type { Option, Question, Value } from './tree';
 
 type Props = {
@@ -10,47 +11,59 @@ type Props = {
   options: Option[];
   value?: Value;
   invalid: boolean;
+  /** In a cell of a grid. */
+  compact?: boolean;
   onChange: (value: Value | undefined) => void;
 };
 type Point = Schemas['AnswerPoint'];
 
-const YES_NO = [
+export const YES_NO = [
   { id: true, label: 'Yes' },
   { id: false, label: 'No' },
 ];
+const MAX_POINT_LENGTH = 40;
 const POINT_FIELDS = [
   ['time', 'Time'],
   ['average', 'Average'],
   ['error', 'Error'],
 ] as const;
 
-function parse({ kind }: Question, typed: string): Value | undefined {
-  const text = kind === 'text' ? typed : typed.trim();
-  return kind === 'integer' && /^-?\d+$/.test(text) && Number.isSafeInteger(Number(text))
-    ? Number(text)
-    : text || undefined;
-}
-
 function Typed({ question, value, invalid, onChange }: Props) {
-  const [typed, setTyped] = useState('');
   const shared = {
     'aria-label': question.label,
     'aria-invalid': invalid,
-    value: parse(question, typed) === value ? typed : String(value ?? ''),
-    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => {
-      setTyped(currentTarget.value);
-      onChange(parse(question, currentTarget.value));
-    },
+    value: String(value ?? ''),
+    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => onChange(currentTarget.value || undefined),
   };
-  if (question.kind === 'text') return <textarea rows={1} {...shared} />;
-  if (question.kind === 'date') return <input class="short" type="date" {...shared} />;
-  // Some phones' numeric keypads have no minus sign, or only a decimal comma.
+  return question.kind === 'date' ? <input class="short" type="date" {...shared} /> : <textarea rows={1} {...shared} />;
+}
+
+function Numeric({ question: { label, kind, min, max }, value, invalid, onChange }: Props) {
+  const isInteger = (text: string) => kind === 'integer' && /^-?\d+$/.test(text) && Number.isSafeInteger(Number(text));
   return (
-    <input
-      class="short"
-      inputMode={question.kind === 'integer' && Number(question.min) >= 0 ? 'numeric' : 'text'}
-      {...shared}
+    <NumberInput
+      {...{ label, min, max, invalid }}
+      kind={kind === 'integer' ? kind : 'decimal'}
+      value={String(value ?? '')}
+      onChange={(text) => onChange(isInteger(text) ? Number(text) : text || undefined)}
     />
+  );
+}
+
+function Dropdown({ question, options, value, invalid, onChange }: Props) {
+  const all: { id: Value; label: string }[] = question.kind === 'boolean' ? YES_NO : options;
+  return (
+    <select
+      aria-label={question.label}
+      aria-invalid={invalid}
+      value={String(value ?? '')}
+      onChange={(event) => onChange(all.find(({ id }) => String(id) === event.currentTarget.value)?.id)}
+    >
+      <option value="" />
+      {all.map(({ id, label }) => (
+        <option value={String(id)}>{label}</option>
+      ))}
+    </select>
   );
 }
 
@@ -108,14 +121,16 @@ function Series({ points, onChange }: { points: Point[]; onChange: (points: Poin
       {points.map((point, index) => (
         <div class="point">
           {POINT_FIELDS.map(([field, label]) => (
-            <label>
-              <small>{label}</small>
-              <input
+            <div>
+              <small aria-hidden>{label}</small>
+              <NumberInput
+                label={label}
+                kind="decimal"
+                min={field === 'error' ? '0' : undefined}
                 value={point[field] ?? ''}
-                maxLength={40}
-                onInput={(event) => replace(index, { ...point, [field]: event.currentTarget.value.trim() })}
+                onChange={(text) => replace(index, { ...point, [field]: text.slice(0, MAX_POINT_LENGTH) })}
               />
-            </label>
+            </div>
           ))}
           <button
             type="button"
@@ -143,10 +158,24 @@ export function Input(props: Props) {
   switch (props.question.kind) {
     case 'boolean':
     case 'choice':
-      return <One {...props} />;
+      return props.compact ? <Dropdown {...props} /> : <One {...props} />;
+    case 'integer':
+    case 'decimal':
+      return <Numeric {...props} />;
     case 'multichoice':
-    case 'reference':
-      return <Checkboxes options={props.options} chosen={chosen} onToggle={(id) => setList(toggled(chosen, id))} />;
+    case 'reference': {
+      const list = (
+        <Checkboxes options={props.options} chosen={chosen} onToggle={(id) => setList(toggled(chosen, id))} />
+      );
+      if (!props.compact) return list;
+      const labels = chosen.map((id) => props.options.find((option) => option.id === id)?.label ?? 'Removed option');
+      return (
+        <details>
+          <summary>{labels.join(', ') || 'Choose'}</summary>
+          {list}
+        </details>
+      );
+    }
     case 'series':
       return <Series points={items.filter((item) => typeof item === 'object')} onChange={setList} />;
     default:

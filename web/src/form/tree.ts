@@ -11,6 +11,8 @@ export type Option = Schemas['QuestionOption'];
 export type Node = {
   question: Question;
   path: Path;
+  /** The heading of the section that this is the first asked question of. */
+  heading?: string;
   answer?: Answer;
   elements: { answer: Answer; children: Node[] }[];
 };
@@ -36,22 +38,73 @@ export function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[
   return groups;
 }
 
+const contentOf = (answer?: Answer): string => JSON.stringify([answer?.value, answer?.notes || null]);
+
 export class FormTree {
   readonly roots: Node[];
+  /** The answers to questions that are not asked. */
+  readonly leftovers: Answer[];
   readonly questions: Map<string, Question>;
   readonly #byNode: Map<string, Answer[]>;
   readonly #byContainer: Map<string, Question[]>;
   readonly #frames = new Map<Question, string[]>();
-  readonly #asked = new Set<string>();
+  readonly #asked = new Map<string, Node>();
+  readonly #answers: Map<string, Answer>;
+  readonly #parents: Set<string | undefined>;
+  readonly #instances: Map<string, Answer[]>;
 
-  constructor(
-    questions: Question[],
-    readonly answers: Answer[],
-  ) {
+  constructor(questions: Question[], answers: Answer[]) {
+    // Copies, because `patch` changes them.
+    const own = answers.map((answer) => ({ ...answer }));
     this.questions = new Map(questions.map((question) => [question.id, question]));
-    this.#byNode = groupBy(answers, nodeKeyOf);
-    this.#byContainer = groupBy(questions, (question) => this.#frame(question).at(-1) ?? '');
+    this.#answers = new Map(own.map((answer) => [keyOf(answer), answer]));
+    this.#parents = new Set(questions.map((question) => question.parent?.questionId));
+    this.#instances = groupBy(own.filter(elementOf), (answer) => answer.question);
+    this.#byNode = groupBy(own, nodeKeyOf);
+    this.#byContainer = groupBy(questions, (question) => this.frame(question).at(-1) ?? '');
     this.roots = this.#nodes([]);
+    this.leftovers = own.filter((answer) => !this.asks(answer));
+  }
+
+  get answers(): Answer[] {
+    return [...this.#answers.values()];
+  }
+
+  answerAt(place: Place): Answer | undefined {
+    return this.#answers.get(keyOf(place));
+  }
+
+  /** Whether these are exactly the tree's answers. */
+  holds(answers: Answer[]): boolean {
+    return (
+      answers.length === this.#answers.size &&
+      answers.every((answer) => contentOf(answer) === contentOf(this.answerAt(answer)))
+    );
+  }
+
+  /** Applies an edit in constant time. Returns false, and changes nothing, if it may change which questions are asked. */
+  patch(place: Place, value: Value | undefined, notes?: string | null): boolean {
+    if (!this.asks(place)) return false;
+    const key = keyOf(place);
+    const node = this.#asked.get(nodeKeyOf(place))!;
+    const before = this.#answers.get(key);
+    const decides = hasElements(node.question) || this.#parents.has(place.question);
+    if (before && value !== undefined) {
+      const selects = node.question.kind === 'boolean' || node.question.options?.length;
+      if (decides && selects && before.value !== value) return false;
+      Object.assign(before, { value, notes });
+      return true;
+    }
+    if (decides) return false;
+    node.answer = value === undefined ? undefined : { question: place.question, path: place.path, value, notes };
+    if (node.answer) this.#answers.set(key, node.answer);
+    else this.#answers.delete(key);
+    return true;
+  }
+
+  /** The questions directly inside a unit or split question. The empty id gives those of the top level. */
+  inside(container: string): Question[] {
+    return this.#byContainer.get(container) ?? [];
   }
 
   asks(place: Place): boolean {
@@ -63,19 +116,20 @@ export class FormTree {
   }
 
   label(place: Place): string {
-    return this.questions.get(place.question)?.label ?? place.question;
+    return this.questions.get(place.question)?.label ?? 'A removed question';
   }
 
   /** What can be chosen. For a reference, these are the instances of its target among `answers`. */
-  options(question: Question, answers: Answer[] = this.answers): Option[] {
+  options(question: Question, answers = this.#instances.get(question.target ?? '') ?? []): Option[] {
     if (question.kind !== 'reference') return question.options ?? [];
     return answers
       .filter((answer) => answer.question === question.target)
-      .map((answer) => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }));
+      .map((answer) => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }))
+      .sort((a, b) => a.id.localeCompare(b.id));
   }
 
   /** An answer as text. */
-  describe(answer: Answer, answers: Answer[] = this.answers): string {
+  describe(answer: Answer, answers?: Answer[]): string {
     const question = this.questions.get(answer.question),
       options = question ? this.options(question, answers) : [];
     return [question?.split ? elementOf(answer) : answer.value]
@@ -89,10 +143,10 @@ export class FormTree {
   }
 
   /** The enclosing questions that have elements, outermost first. */
-  #frame(question: Question): string[] {
+  frame(question: Question): string[] {
     const below = (id?: string): string[] => {
       const above = this.questions.get(id ?? '');
-      return above ? [...this.#frame(above), ...(hasElements(above) ? [above.id] : [])] : [];
+      return above ? [...this.frame(above), ...(hasElements(above) ? [above.id] : [])] : [];
     };
     if (!this.#frames.has(question)) {
       const byUnit = below(question.unit),
@@ -105,7 +159,7 @@ export class FormTree {
   #applies(question: Question, path: Path): boolean {
     const parent = this.questions.get(question.parent?.questionId ?? '');
     if (!parent) return true;
-    const depth = this.#frame(parent).length,
+    const depth = this.frame(parent).length,
       anyOf = question.parent?.anyOf ?? [];
     const value = hasElements(parent)
       ? path[depth]?.element
@@ -118,26 +172,37 @@ export class FormTree {
   }
 
   #nodes(path: Path): Node[] {
-    return (this.#byContainer.get(path.at(-1)?.question ?? '') ?? [])
-      .filter((question) => this.#applies(question, path))
-      .map((question) => {
-        const key = keyOf({ question: question.id, path }),
-          answers = this.#byNode.get(key) ?? [];
-        this.#asked.add(key);
-        if (!hasElements(question))
-          return { question, path, answer: answers.find((answer) => !elementOf(answer)), elements: [] };
-        const elements = answers.filter(elementOf).sort((a, b) => elementOf(a)!.localeCompare(elementOf(b)!));
-        return {
-          question,
-          path,
-          elements: elements.map((answer) => ({ answer, children: this.#nodes(answer.path!) })),
-        };
-      });
+    const nodes: Node[] = [];
+    let heading: string | undefined;
+    for (const question of this.inside(path.at(-1)?.question ?? '')) {
+      heading = question.section || heading;
+      if (!this.#applies(question, path)) continue;
+      nodes.push(this.#node(question, path, heading));
+      heading = undefined;
+    }
+    return nodes;
+  }
+
+  #node(question: Question, path: Path, heading?: string): Node {
+    const key = keyOf({ question: question.id, path });
+    const answers = this.#byNode.get(key) ?? [];
+    const node: Node = { question, path, heading, elements: [] };
+    this.#asked.set(key, node);
+    if (hasElements(question))
+      node.elements = answers
+        .filter(elementOf)
+        .sort((a, b) => elementOf(a)!.localeCompare(elementOf(b)!))
+        .map((answer) => ({ answer, children: this.#nodes(answer.path!) }));
+    else node.answer = answers.find((answer) => !elementOf(answer));
+    return node;
   }
 }
 
+let lastInstanceMs = 0;
+
 /** A time-ordered UUID (version 7), so instances stay in the order they were added. */
 export function newInstanceId(): string {
-  const time = Date.now().toString(16).padStart(12, '0');
+  lastInstanceMs = Math.max(Date.now(), lastInstanceMs + 1);
+  const time = lastInstanceMs.toString(16).padStart(12, '0');
   return `${time.slice(0, 8)}-${time.slice(8)}-7${crypto.randomUUID().slice(15)}`;
 }

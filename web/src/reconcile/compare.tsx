@@ -1,13 +1,16 @@
 // Reconciling an extraction: the form itself, with the reviewers' answers side by side above each control.
-import { Reconciliation, type Schemas } from '@evidenced/client';
+import { Reconciliation, watchPage, type Schemas } from '@evidenced/client';
+import { useMemo } from 'preact/hooks';
 import { ok, problemOf, type ProjectApi } from '../api';
 import { useProject } from '../context';
 import { Questions, SubmitError } from '../form/questions';
-import { elementOf, FormTree, groupBy, keyOf, nodeKeyOf, type Answer, type Node } from '../form/tree';
+import { SaveStatus } from '../form/save-status';
+import { elementOf, groupBy, keyOf, nodeKeyOf, type Answer, type Node } from '../form/tree';
+import { useForm } from '../form/use-form';
 import { StudyText } from '../review/study';
 import { Button } from '../ui/controls';
 import { count } from '../ui/format';
-import { useAction, useLoad, useNavigate, useRedraw, useWindowEvent } from '../ui/hooks';
+import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { Autosave } from './autosave';
 import {
@@ -23,17 +26,35 @@ import {
 
 const TASK = '/studies/{study}/forms/{form}/task';
 
-async function open(api: ProjectApi, ids: { study: string; form: string }) {
+/** The last write of a page that was left must arrive before the task is read again. */
+let closing: Promise<void> = Promise.resolve();
+
+async function read(api: ProjectApi, ids: { study: string; form: string }) {
+  const comparison = await api.get(TASK, ids);
+  const { draft, saved, draftBaseVersion = null, task, refusedAutosave, inputEtag } = comparison;
+  const draftIsCurrent = draftBaseVersion === task.versionId;
+  const autosave = new Autosave({
+    task: new Reconciliation(api.client, api.project, comparison),
+    stored: (draftIsCurrent && draft) || saved || { answers: [] },
+    inputEtag,
+    store: api.client.personalStore,
+    name: `reconciliation ${ids.study} ${ids.form}`,
+  });
+  return { comparison, autosave, refused: (!draftIsCurrent && draft) || refusedAutosave };
+}
+
+async function open(api: ProjectApi, ids: { study: string; form: string }, signal: AbortSignal) {
+  await closing;
   await api.post(`${TASK}/start`, ids, {});
-  const [record, comparison] = await Promise.all([api.get('/studies/{study}', ids), api.get(TASK, ids)]);
-  const questions = await api.questions(ids.form, comparison.formVersion);
-  const { draft, saved, draftBaseVersion = null, task, refusedAutosave } = comparison,
-    draftIsCurrent = draftBaseVersion === task.versionId;
-  const autosave = new Autosave(
-    new Reconciliation(api.client, api.project, comparison),
-    (draftIsCurrent && draft) || saved || { answers: [] },
-  );
-  return { ids, record, comparison, questions, autosave, unsaved: (!draftIsCurrent && draft) || refusedAutosave };
+  const [record, first] = await Promise.all([api.get('/studies/{study}', ids), read(api, ids)]);
+  // Choices from a closed tab may pair instances, which changes the comparison.
+  const current = (await first.autosave.resume()) ? await read(api, ids) : first;
+  const unwatch = watchPage(current.autosave);
+  onAbort(signal, () => {
+    unwatch();
+    closing = current.autosave.close();
+  });
+  return { ids, record, questions: await api.questions(ids.form, current.comparison.formVersion), ...current };
 }
 
 type CandidatesProps = {
@@ -73,19 +94,23 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
     action = useAction();
   const {
       autosave,
-      unsaved,
+      refused,
       comparison: { rows, candidates, task },
     } = opened,
     { resolution } = autosave;
   autosave.onChange = useRedraw();
-  useWindowEvent('beforeunload', (event) => autosave.isDirty && event.preventDefault());
+  const unsaved = autosave.setAside ?? refused;
 
-  const tree = new FormTree(opened.questions, finalAnswers(rows, resolution)),
-    decided = decidedKeys(resolution);
-  const rowsByNode = groupBy(rows, nodeKeyOf),
-    finals = new Map(tree.answers.map((answer) => [keyOf(answer), answer]));
-  const instances = rows.filter(elementOf).map((row) => ({ ...row, ...row.values[0]! }));
-  const remaining = rows.filter((row) => !row.agreed && !decided.has(keyOf(row)) && tree.asks(row)).length;
+  const form = useForm(opened.questions, {
+    read: () => finalAnswers(rows, autosave.resolution),
+    write: (...change) => autosave.set(choose(autosave.resolution, ...change)),
+  });
+  const { tree } = form;
+  const decided = decidedKeys(resolution);
+  const rowsByNode = useMemo(() => groupBy(rows, nodeKeyOf), [rows]);
+  const instances = useMemo(() => rows.filter(elementOf).map((row) => ({ ...row, ...row.values[0]! })), [rows]);
+  const differing = useMemo(() => rows.filter((row) => !row.agreed && tree.asks(row)).map(keyOf), [rows, tree]);
+  const remaining = differing.filter((key) => !decided.has(key)).length;
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
@@ -93,18 +118,23 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
   /** The server lines the instances up again, since the pairs may have changed. */
   async function replace(next: Resolution) {
     autosave.set(next);
-    await autosave.flush();
+    await autosave.send();
     await reopen();
   }
 
+  function restore(earlier: Resolution) {
+    autosave.discardSetAside();
+    return replace(earlier);
+  }
+
   async function publish() {
-    await autosave.flush();
-    ok(await autosave.task.complete(withoutHidden(rows, resolution, tree)));
+    await autosave.send();
+    ok(await autosave.task.complete(withoutHidden(rows, autosave.resolution, tree)));
     navigate(link('conflicts'));
   }
 
   async function release() {
-    await autosave.flush();
+    await autosave.send();
     await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
     navigate(link('conflicts'));
   }
@@ -115,7 +145,7 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
     );
     const pair = (other: Row) =>
       replace({
-        ...resolution,
+        ...autosave.resolution,
         pairs: [...(resolution.pairs ?? []), { instance: elementOf(row)!, sameAs: elementOf(other)! }],
       });
     return (
@@ -134,7 +164,7 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
     return (
       row.values.length > 1 &&
       matched.map(({ candidate, value }) => (
-        <Button action={action} kind="quiet" onClick={() => replace(separate(resolution, row, candidate))}>
+        <Button action={action} kind="quiet" onClick={() => replace(separate(autosave.resolution, row, candidate))}>
           Separate reviewer {candidate}’s “{String(value)}”
         </Button>
       ))
@@ -165,11 +195,11 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
           row={row}
           candidates={candidates}
           decided={decided.has(keyOf(row))}
-          final={finals.get(keyOf(row))}
+          final={tree.answerAt(row)}
           describe={(answer) => tree.describe(answer, instances)}
-          onPick={(given) => autosave.set(choose(resolution, row, given?.value, given?.notes))}
+          onPick={(given) => form.change(row, given?.value, given?.notes)}
         />
-        {question.kind === 'unit' && !finals.has(keyOf(row)) && pairButtons(row, here)}
+        {question.kind === 'unit' && !tree.answerAt(row) && pairButtons(row, here)}
       </>
     ));
   }
@@ -179,20 +209,23 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
       {unsaved && (
         <Note>
           <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
-          <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => replace(unsaved)}>
+          <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => restore(unsaved)}>
             Restore it
           </Button>
+          {autosave.setAside && (
+            <Button action={action} confirm="Discard that draft?" onClick={() => autosave.discardSetAside()}>
+              Discard it
+            </Button>
+          )}
         </Note>
       )}
-      <Questions
-        tree={tree}
-        error={action.error}
-        disabled={action.busy}
-        compare={compare}
-        onChange={(...change) => autosave.set(choose(resolution, ...change))}
-      />
+      <Questions form={form} error={action.error} disabled={action.busy} compare={compare} />
       <div class="card row toolbar">
-        {action.error ? <SubmitError error={action.error} tree={tree} /> : <ErrorNote error={autosave.error} />}
+        {action.error ? (
+          <SubmitError error={action.error} tree={tree} />
+        ) : (
+          <ErrorNote error={autosave.state.status === 'refused' && autosave.error} />
+        )}
         {outdated && (
           <Note tone="warn">
             <span class="grow">This task has changed since you opened it.</span>
@@ -212,9 +245,7 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
               {count(remaining, 'difference')} left
             </button>
           )}{' '}
-          <small>
-            {autosave.error ? 'Not saved' : autosave.isDirty ? 'Saving…' : decided.size > 0 && 'Draft saved'}
-          </small>
+          <SaveStatus state={autosave.state} />
         </span>
         {resolution.pairs?.[0] && (
           <Button
@@ -247,7 +278,7 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
 
 export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api } = useProject(),
-    page = useLoad(() => open(api, { study, form: stage.formId! }));
+    page = useLoad((signal) => open(api, { study, form: stage.formId! }, signal));
   return (
     <Page title="Compare extractions" lead="Where the reviewers differ, pick one answer or enter your own.">
       <Loaded from={page}>

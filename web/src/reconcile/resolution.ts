@@ -12,6 +12,15 @@ export const candidateLabel = (index: number): string =>
 export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
   new Set([...answers, ...(withdrawn ?? [])].map(keyOf));
 
+/** Equal for resolutions that say the same, whichever members the server added or left out. */
+export const fingerprint = ({ answers, withdrawn, pairs, unpaired }: Resolution): string =>
+  JSON.stringify([
+    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null]),
+    withdrawn?.map(keyOf) ?? [],
+    pairs?.map(({ instance, sameAs }) => [instance, sameAs]) ?? [],
+    unpaired?.map(({ instance, candidate }) => [instance, candidate]) ?? [],
+  ]);
+
 export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
   const decided = decidedKeys(resolution);
   const agreed = rows

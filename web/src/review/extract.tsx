@@ -1,39 +1,22 @@
 // The extraction form. The client's Draft stores, sends and recovers the input; this page shows its state.
-import { watchPage, type Draft, type DraftStatus, type Schemas } from '@evidenced/client';
+import { watchPage, type Draft, type Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
 import { Questions, SubmitError } from '../form/questions';
-import { FormTree } from '../form/tree';
+import { SaveStatus } from '../form/save-status';
+import { useForm } from '../form/use-form';
 import { Button } from '../ui/controls';
 import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
-import { Badge, ErrorNote, Loaded, Note, Page, type Tone } from '../ui/layout';
+import { ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { holdClaim } from './next';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
 import { StudyText } from './study';
 
 type Props = { stage: Schemas['StageView']; study: string };
 
-const STATUS: Record<Exclude<DraftStatus, 'idle'>, [string, Tone]> = {
-  dirty: ['Saving…', 'info'],
-  saving: ['Saving…', 'info'],
-  saved: ['Draft saved', 'good'],
-  checking: ['Reconnecting. You can keep typing', 'warn'],
-  offline: ['Offline. You can keep typing', 'warn'],
-  readOnly: ['Read only', 'warn'],
-  stale: ['Changed elsewhere', 'warn'],
-  refused: ['Not saved', 'bad'],
-  closed: ['Closed', 'info'],
-};
-
-function statusOf({ status, sessionState }: Draft['state']): [string, Tone?] {
-  if (status !== 'idle') return STATUS[status];
-  return sessionState === 'completed'
-    ? ['Completed', 'good']
-    : sessionState === 'savedIncomplete'
-      ? ['Saved', 'good']
-      : ['No changes'];
-}
+const savedAs = ({ sessionState }: Draft['state']) =>
+  sessionState === 'completed' ? 'Completed' : sessionState === 'savedIncomplete' ? 'Saved' : undefined;
 
 /** A draft must be closed before this tab opens the same one again. */
 let closing: Promise<void> = Promise.resolve();
@@ -79,8 +62,11 @@ function Editor({
   const { draft, questions, publishedVersion } = opened,
     { versionId, changed, sessionState } = draft.state,
     canEdit = draft.state.canEdit && !archived;
-  const tree = new FormTree(questions, draft.allShown()),
-    [status, tone] = statusOf(draft.state);
+  const form = useForm(questions, {
+    read: () => draft.allShown(),
+    write: (place, value, notes) => (value === undefined ? draft.withdraw(place) : draft.answer(place, value, notes)),
+  });
+  const { tree } = form;
   const shared = { draft, tree, action };
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
@@ -103,23 +89,14 @@ function Editor({
         </Note>
       )}
       <ConflictCopies {...shared} />
-      <Questions
-        tree={tree}
-        error={action.error}
-        disabled={!canEdit}
-        onChange={(place, value, notes) => {
-          if (value === undefined) draft.withdraw(place);
-          else draft.answer(place, value, notes);
-          redraw();
-        }}
-      />
+      <Questions form={form} error={action.error} disabled={!canEdit} />
       <LeftoverAnswers {...shared} />
       <div class="card row toolbar">
         <DraftWarnings {...shared} />
         <SubmitError error={action.error} tree={tree} />
-        <ChangedElsewhere {...shared} />
+        <ChangedElsewhere {...shared} shown={form.lastRead} />
         <span class="status" role="status">
-          <Badge tone={tone}>{status}</Badge>
+          <SaveStatus state={draft.state} idle={savedAs(draft.state)} />
         </span>
         {!versionId && changed === 0 && (
           <Button

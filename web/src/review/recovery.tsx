@@ -1,5 +1,6 @@
 // What the extraction form offers when input and server disagree. Nothing is dropped without the reviewer's choice.
-import type { Draft } from '@evidenced/client';
+import type { Draft, Shown } from '@evidenced/client';
+import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
 import type { Answer, FormTree } from '../form/tree';
 import { Button } from '../ui/controls';
@@ -23,7 +24,7 @@ const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) =>
 );
 
 export function DraftWarnings({ draft, action }: Props) {
-  const { status, problem, isKeptHere } = draft.state;
+  const { status, problem } = draft.state;
   return (
     <>
       {status === 'readOnly' && (
@@ -48,9 +49,6 @@ export function DraftWarnings({ draft, action }: Props) {
             Try again
           </Button>
         </ErrorNote>
-      )}
-      {!isKeptHere && (
-        <Note tone="bad">This browser’s storage is full. Keep this tab open until the draft is saved.</Note>
       )}
     </>
   );
@@ -95,7 +93,7 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 
 /** Answers to hidden questions are kept, so a wrong click on their parent costs nothing. */
 export function LeftoverAnswers({ draft, tree, action }: Props) {
-  const leftover = tree.answers.filter((answer) => !tree.asks(answer));
+  const leftover = tree.leftovers;
   return leftover.length === 0 ? null : (
     <Note tone="warn">
       <div class="grow">
@@ -114,13 +112,12 @@ export function LeftoverAnswers({ draft, tree, action }: Props) {
 }
 
 /** Answers that another form or an option mapping has changed. */
-export function ChangedElsewhere({ draft, tree, action }: Props) {
+export function ChangedElsewhere({ draft, tree, action, shown }: Props & { shown: Shown[] }) {
   const stale = problemOf(action.error, 'StaleBase')?.answers ?? [];
-  const outdated = draft
-    .allShown()
-    .flatMap(({ question, path, saved, isChanged }) =>
-      saved?.current && !isChanged ? { question, path, ...saved.current } : [],
-    );
+  const outdated = useMemo(
+    () => shown.flatMap(({ question, path, saved }) => (saved?.current ? { question, path, ...saved.current } : [])),
+    [shown],
+  ).filter((answer) => draft.shown(answer)?.isChanged === false);
   const accept = () =>
     draft
       .fix(

@@ -1,0 +1,32 @@
+// What a publication does to the work on earlier versions.
+import type { Schemas } from '@evidenced/client';
+
+type Policy = Schemas['CompletedPolicy'];
+
+const CHOICES: Record<'forms' | 'votes', Partial<Record<Policy, string>>> = {
+  forms: {
+    keepCounted: 'They still count. Reviewers may update them if they wish.',
+    needsUpdating: 'Their reviewers must update them. They do not count until then.',
+    notCounted: 'They no longer count, and nobody is asked to update them.',
+  },
+  votes: {
+    keepCounted: 'They still count.',
+    needsUpdating: 'They no longer count. The studies are screened again.',
+  },
+};
+
+export const policyOf = (data: FormData) => ({ completed: (data.get('policy') ?? 'keepCounted') as Policy });
+
+export function PolicyField({ work }: { work: keyof typeof CHOICES }) {
+  return (
+    <fieldset class="stack tight">
+      <legend>What happens to the {work === 'forms' ? 'forms that are completed' : 'votes that were cast'}?</legend>
+      {Object.entries(CHOICES[work]).map(([policy, text]) => (
+        <label class="choice">
+          <input type="radio" name="policy" value={policy} defaultChecked={policy === 'keepCounted'} />
+          <span>{text}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}

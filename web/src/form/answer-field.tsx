@@ -1,0 +1,47 @@
+// One answer: its control and its note. Every answer, in a list or a grid, is drawn through this component.
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { NodeProps } from './editor';
+import { Input } from './inputs';
+import { useTopic } from './use-form';
+
+type Props = NodeProps & { invalid: boolean; compact?: boolean };
+
+export function AnswerField({ node: { question, path, answer }, editor: { form }, invalid, compact }: Props) {
+  const place = { question: question.id, path };
+  const [noteOpen, setNoteOpen] = useState(false);
+  const noteBox = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => (noteOpen ? noteBox.current?.focus() : undefined), [noteOpen]);
+  useTopic(form, question.target);
+  // Retyping a value withdraws the answer for a moment, which must not cost its note.
+  const notes = useRef<string | null>(null);
+  if (answer) notes.current = answer.notes ?? null;
+  return (
+    <>
+      <Input
+        question={question}
+        options={form.tree.options(question)}
+        value={answer?.value}
+        invalid={invalid}
+        compact={compact}
+        onChange={(value) => form.change(place, value, notes.current)}
+      />
+      {answer &&
+        (noteOpen || answer.notes ? (
+          <label>
+            <small>Note</small>
+            <textarea
+              ref={noteBox}
+              rows={1}
+              value={answer.notes ?? ''}
+              onFocus={() => setNoteOpen(true)}
+              onInput={(event) => form.change(place, answer.value, event.currentTarget.value || null)}
+            />
+          </label>
+        ) : (
+          <button type="button" class="quiet corner" onClick={() => setNoteOpen(true)}>
+            Add note
+          </button>
+        ))}
+    </>
+  );
+}

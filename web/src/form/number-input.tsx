@@ -1,0 +1,69 @@
+// A number as the user types it. Unreadable text is passed on as typed, so a draft keeps it and Save refuses it.
+import { useId, useRef, useState } from 'preact/hooks';
+import { rangeProblem, readNumber, type NumberKind } from './numbers';
+
+type Props = {
+  label: string;
+  kind: NumberKind;
+  value: string;
+  min?: string;
+  max?: string;
+  /** The server has refused the value. */
+  invalid?: boolean;
+  onChange: (value: string) => void;
+};
+
+export function NumberInput({ label, kind, value, min, max, invalid, onChange }: Props) {
+  const id = useId();
+  const input = useRef<HTMLInputElement>(null);
+  const [typed, setTyped] = useState('');
+  const [isTyping, setIsTyping] = useState(false);
+  const valueOf = (text: string) => readNumber(kind, text).number ?? text.trim();
+  const text = valueOf(typed) === value ? typed : value;
+  const { number, choices, ...reading } = readNumber(kind, text);
+  const problem = !isTyping && value !== '' && (number ? !invalid && rangeProblem(number, min, max) : reading.problem);
+
+  function enter(entered: string) {
+    setTyped(entered);
+    onChange(valueOf(entered));
+  }
+
+  function pick(choice: string) {
+    enter(choice);
+    input.current?.focus();
+  }
+
+  return (
+    <div class="number">
+      <input
+        ref={input}
+        class="short"
+        // Some phones' numeric keypads have no minus sign.
+        inputMode={Number(min) >= 0 ? (kind === 'integer' ? 'numeric' : 'decimal') : 'text'}
+        autocomplete="off"
+        aria-label={label}
+        aria-invalid={Boolean(invalid || problem)}
+        aria-describedby={id}
+        value={text}
+        onInput={(event) => {
+          setIsTyping(true);
+          enter(event.currentTarget.value);
+        }}
+        onBlur={() => setIsTyping(false)}
+      />
+      <div id={id}>
+        {number && number !== text.trim() && <small>Read as {number}</small>}
+        {(problem || choices) && <p class="error">{problem || reading.problem}</p>}
+      </div>
+      {choices && (
+        <div class="row tight">
+          {choices.map((choice) => (
+            <button type="button" onClick={() => pick(choice)}>
+              {choice}
+            </button>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}

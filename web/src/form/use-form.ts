@@ -1,0 +1,70 @@
+// A form that is being filled in. A key press redraws one answer, whatever the size of the form.
+import type { Place } from '@evidenced/client';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { useRedraw } from '../ui/hooks';
+import { elementOf, FormTree, nodeKeyOf, type Answer, type Question, type Value } from './tree';
+
+/** An undefined value withdraws the answer. */
+export type Change = (place: Place, value: Value | undefined, notes?: string | null) => void;
+
+/** Where the answers are stored. */
+type Source<A> = { read: () => A[]; write: Change };
+
+export class LiveForm<A extends Answer = Answer> {
+  /** Replaced when the asked questions may have changed, and otherwise patched. */
+  tree = new FormTree([], []);
+  /** The source's answers, without the patches since. */
+  lastRead: A[] = [];
+  /** The keys of the nodes that were edited since the last submission. */
+  readonly edited = new Set<string>();
+  readonly #listeners = new Map<string, Set<() => void>>();
+  #questions: Question[] = [];
+  #source!: Source<A>;
+  #next: 'compare' | 'keep' | 'rebuild' = 'rebuild';
+
+  constructor(readonly redraw: () => void) {}
+
+  /** Called on each render of the form's owner. */
+  sync(questions: Question[], source: Source<A>): void {
+    const next = questions === this.#questions ? this.#next : 'rebuild';
+    this.#questions = questions;
+    this.#source = source;
+    this.#next = 'compare';
+    if (next === 'keep') return;
+    this.lastRead = source.read();
+    if (next === 'rebuild' || !this.tree.holds(this.lastRead)) this.tree = new FormTree(questions, this.lastRead);
+  }
+
+  readonly change: Change = (place, value, notes) => {
+    this.#source.write(place, value, notes);
+    this.#next = this.#next !== 'rebuild' && this.tree.patch(place, value, notes) ? 'keep' : 'rebuild';
+    this.edited.add(nodeKeyOf(place));
+    this.notify(nodeKeyOf(place));
+    if (elementOf(place)) this.notify(place.question);
+    this.redraw();
+  };
+
+  /** `topic` is a node's key, or a unit's id for the names of its instances. */
+  subscribe(topic: string, listener: () => void): () => void {
+    const listeners = this.#listeners.get(topic) ?? new Set();
+    this.#listeners.set(topic, listeners.add(listener));
+    return () => listeners.delete(listener);
+  }
+
+  notify(topic: string): void {
+    this.#listeners.get(topic)?.forEach((listener) => listener());
+  }
+}
+
+export function useForm<A extends Answer>(questions: Question[], source: Source<A>): LiveForm<A> {
+  const redraw = useRedraw();
+  const [form] = useState(() => new LiveForm<A>(redraw));
+  form.sync(questions, source);
+  return form;
+}
+
+/** Redraws the component on each change of a topic. */
+export function useTopic(form: LiveForm, topic: string | undefined): void {
+  const redraw = useRedraw();
+  useLayoutEffect(() => (topic ? form.subscribe(topic, redraw) : undefined), [form, topic]);
+}
