@@ -116,6 +116,28 @@ async function reconcileThroughClosedTab() {
   assert.deepEqual([values('design'), values('mean')], [['parallel'], ['1234', '72.5']]);
 }
 
+async function tryTemplate() {
+  await visit(page, 'Forms and criteria');
+  await click(page, 'New form');
+  await page.getByLabel('Name of the form').fill('Events');
+  await page.getByLabel('Dichotomous outcomes').check();
+  await click(page, 'Create the form');
+  await page.getByRole('button', { name: '5. Participants with the event' }).click();
+  assert.equal(await page.getByLabel('This question measures').inputValue(), 'events');
+  await click(page, 'Add to “Arms”');
+  await page.keyboard.type('Aspirin');
+  await click(page, 'Add to “Outcomes in this arm”');
+  await page.keyboard.type('Stroke\n12\n10');
+  await textbox(page, 'Time point').fill('1 year');
+  await sees(question(page, 'Stroke: Participants with the event'), 'more events (12) than participants (10)');
+  await click(page, 'Add to “Arms”');
+  await page.keyboard.type('Placebo');
+  await click(page, 'Add those entered elsewhere');
+  const copied = await question(page, 'Placebo').getByRole('table').getByRole('textbox').all();
+  assert.deepEqual(await Promise.all(copied.map(box => box.inputValue())), ['Stroke', '1 year', '', '']);
+  await audit(page, 'template');
+}
+
 test('a lead builds a form, fills in its grid, maps an option and reconciles', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
@@ -124,7 +146,7 @@ test('a lead builds a form, fills in its grid, maps an option and reconciles', {
   ({ token } = await review.member('admin', 'reviewer'));
   page = await newProfile(browser);
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/forms?token=${token}`);
-  for (const step of [build, fillIn, mapAnOption, reconcileThroughClosedTab])
+  for (const step of [build, fillIn, mapAnOption, reconcileThroughClosedTab, tryTemplate])
     await step().catch(async error => assert.fail([step.name, error.stack, ...faults, await page.locator('body').innerText()].join('\n')));
   assert.deepEqual(faults, []);
 });

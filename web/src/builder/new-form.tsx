@@ -1,6 +1,7 @@
 // Creates an unpublished form, and opens it in the builder.
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { TEMPLATES } from '../templates';
 import { Choice, Field, Form, textOf } from '../ui/controls';
 import { Dialog } from '../ui/dialog';
 import { useNavigate } from '../ui/hooks';
@@ -9,6 +10,7 @@ import { fileError, readQuestions } from './problems';
 
 const STARTS = [
   { name: 'An empty form', description: 'Add your own questions.', questions: [PLACEHOLDER] },
+  ...TEMPLATES.map(({ name, description, definition }) => ({ name, description, questions: definition.questions })),
   { name: 'A file', description: 'A form that was downloaded from this or another review.', questions: undefined },
 ];
 

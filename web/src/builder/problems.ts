@@ -13,6 +13,9 @@ const BY_CODE: Record<string, string> = {
   unknownAnyOf: 'it is shown for an option that was removed; untick that option',
   parentOutOfReach: 'it is shown because of a question in another group',
   targetMissing: 'choose the group that it links to',
+  measureNotAllowed: 'this type cannot measure that; change the type, or what it measures',
+  measureOutsideArm: 'ask it for each entry of the group that measures the arm',
+  measureTargetNotArm: 'link it to the group that measures the arm',
   cycle: 'it depends on itself',
   tooDeep: 'it is nested more than 10 levels deep',
 };
@@ -37,13 +40,13 @@ export function problemsOf(error: unknown): Problem[] {
   });
 }
 
-export function describeProblem({ index, text }: Problem, questions: Partial<Question>[]): string {
+export function describeProblem({ index, text }: Problem, questions: { label?: string }[]): string {
   const label = String(questions[index]?.label ?? '').trim();
   return `Question ${index + 1}${label && `, “${label}”`}: ${text}`;
 }
 
 /** For questions from a file, which the builder cannot show until they are valid. */
-export function fileError(file: string, error: unknown, questions: Partial<Question>[]): unknown {
+export function fileError(file: string, error: unknown, questions: { label?: string }[]): unknown {
   const texts = problemsOf(error).map((problem) => describeProblem(problem, questions).replace(/\.?$/, '.'));
   return texts.length === 0 ? error : new Error(`${file} cannot be used. ${texts.slice(0, 10).join(' ')}`);
 }

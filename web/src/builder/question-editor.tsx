@@ -3,6 +3,7 @@ import type { FormTree, Question } from '../form/tree';
 import { Choice, Field } from '../ui/controls';
 import { KINDS, setKind, update, type Kind } from './edit';
 import type { FormDraft } from './form-draft';
+import { MeasureField } from './measure-field';
 import { QuestionPlacement } from './question-placement';
 import { QuestionSettings } from './question-settings';
 
@@ -47,6 +48,7 @@ export function QuestionEditor({ draft, tree, question }: Props) {
         An answer is required
       </Choice>
       <QuestionPlacement draft={draft} tree={tree} question={question} />
+      <MeasureField draft={draft} question={question} />
       <Field label="Guidance for reviewers">
         <textarea rows={1} {...text('help')} />
       </Field>

@@ -9,6 +9,7 @@ export type Editor = {
   compare: (node: Node) => ComponentChildren;
   /** By the node's key. */
   errorsAt: (key: string) => string[];
+  warningAt: (key: string) => string | undefined;
 };
 
 export type NodeProps = { node: Node; editor: Editor };

@@ -8,12 +8,14 @@ import { Checkboxes } from './inputs';
 import { QuestionBlock } from './question-block';
 import { isGrid, linksOf, missingRows } from './rows';
 import { elementOf, keyOf, newInstanceId, type Answer } from './tree';
+import { useTopic } from './use-form';
 
 export function Elements({ node, editor }: NodeProps) {
   const { question, path, elements } = node;
   const { form } = editor;
   const links = linksOf(form.tree, question);
   const placeOf = (element: string) => ({ question: question.id, path: [...path, { question: question.id, element }] });
+  useTopic(form, question.id);
   const actions = useRef<HTMLDivElement>(null);
   const added = useRef('');
   useLayoutEffect(() => {
@@ -33,12 +35,11 @@ export function Elements({ node, editor }: NodeProps) {
   }
 
   function addMissingRows() {
-    const rows = missingRows(form.tree, node);
-    if (rows.length === 0) throw new Error('No row is missing, or there would be too many to add at once.');
-    for (const row of rows) {
-      const place = placeOf(newInstanceId());
-      form.change(place, row.map(({ label }) => label).join(', '));
-      links.forEach((link, index) => form.change({ question: link.id, path: place.path }, [row[index]!.id]));
+    for (const { name, answers } of missingRows(form.tree, node)) {
+      const id = newInstanceId();
+      added.current ||= id;
+      form.change(placeOf(id), name);
+      for (const [inner, value] of answers) form.change({ question: inner, path: placeOf(id).path }, value);
     }
   }
 
@@ -89,8 +90,10 @@ export function Elements({ node, editor }: NodeProps) {
           <Button onClick={() => form.change(placeOf((added.current = newInstanceId())), '')}>
             Add to “{question.label}”
           </Button>
-          {isGrid(form.tree.inside(question.id)) && missingRows(form.tree, node).length > 0 && (
-            <Button onClick={addMissingRows}>Add a row for each of {targets}</Button>
+          {missingRows(form.tree, node).length > 0 && (
+            <Button onClick={addMissingRows}>
+              {targets ? `Add a row for each of ${targets}` : 'Add those entered elsewhere'}
+            </Button>
           )}
         </div>
       )}

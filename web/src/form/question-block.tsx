@@ -19,6 +19,7 @@ export function QuestionBlock({ node, editor, row }: NodeProps & { row?: string 
   useTopic(editor.form, key);
   const errors = editor.errorsAt(key);
   const invalid = errors.length > 0;
+  const warning = editor.warningAt(key);
   const Heading = path.length === 0 ? 'h2' : 'p';
   const messages = errors.filter(Boolean).map((message) => <p class="error">{message}</p>);
   return (
@@ -40,6 +41,11 @@ export function QuestionBlock({ node, editor, row }: NodeProps & { row?: string 
         <div id={id} class="about">
           {!row && hintOf(question) && <small>{hintOf(question)}</small>}
           {messages}
+          {warning && !invalid && (
+            <p class="caution" role="status">
+              {warning}
+            </p>
+          )}
         </div>
         {editor.compare(node)}
         {hasElements(question) ? (

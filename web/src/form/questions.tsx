@@ -7,6 +7,7 @@ import { readNumber } from './numbers';
 import { QuestionBlock } from './question-block';
 import { groupBy, nodeKeyOf, type FormTree } from './tree';
 import type { LiveForm } from './use-form';
+import { useWarnings } from './use-warnings';
 
 /** The browser skips the layout of a chunk that is off screen. */
 const CHUNK_SIZE = 50;
@@ -57,6 +58,7 @@ export function Questions({ form, error, disabled, compare }: Props) {
   const root = useRef<HTMLFieldSetElement>(null);
   const latest = useRef(compare);
   latest.current = compare;
+  const warningAt = useWarnings(form);
   const errors = useMemo(() => {
     form.edited.clear();
     return groupBy(answerErrors(error), nodeKeyOf);
@@ -69,6 +71,7 @@ export function Questions({ form, error, disabled, compare }: Props) {
   const chunks = useMemo(() => {
     const editor: Editor = {
       form,
+      warningAt,
       compare: (node) => latest.current?.(node),
       errorsAt: (key) =>
         form.edited.has(key) ? [] : [...new Set(errors.get(key)?.map((found) => explain(form.tree, found)))],

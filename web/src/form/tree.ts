@@ -102,6 +102,11 @@ export class FormTree {
     return true;
   }
 
+  /** The instances of a unit, at every path. */
+  instances(unit: string): Answer[] {
+    return this.#instances.get(unit) ?? [];
+  }
+
   /** The questions directly inside a unit or split question. The empty id gives those of the top level. */
   inside(container: string): Question[] {
     return this.#byContainer.get(container) ?? [];
@@ -120,7 +125,7 @@ export class FormTree {
   }
 
   /** What can be chosen. For a reference, these are the instances of its target among `answers`. */
-  options(question: Question, answers = this.#instances.get(question.target ?? '') ?? []): Option[] {
+  options(question: Question, answers = this.instances(question.target ?? '')): Option[] {
     if (question.kind !== 'reference') return question.options ?? [];
     return answers
       .filter((answer) => answer.question === question.target)
