@@ -2,29 +2,21 @@
 # of every answer.
 
 CLIENT      = $(BUILD)/http
-CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/support/*.ts tests/http/upgrade/*.ts tests/http/upgrade/*/*.ts)
+CLIENT_SRCS = $(filter-out tests/http/node_modules/%,$(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts))
 
 CHECK_STAGES += api check-client
 
 .PHONY: check-client
 
-$(CLIENT)/api.d.ts: api/openapi.yaml $(NODE_MODULES)/.package-lock.json
-	@mkdir -p $(@D)
-	@echo '  GEN $@'
-	@$(NODE_MODULES)/.bin/openapi-typescript api/openapi.yaml -o $@ >$@.log 2>&1 || { cat $@.log; exit 1; }
+# Tests are not type-checked, so it is enough to strip their types.
+STRIP_TYPES = web/node_modules/.bin/esbuild --format=esm --target=es2022 --sourcemap --log-level=warning
 
-# The compiler's own configuration of this build: where the generated types are and where the programs go.
-$(CLIENT)/tsconfig.json: mk/client.mk
-	@mkdir -p $(@D)
+$(CLIENT)/compiled: $(CLIENT_SRCS) $(NODE_MODULES)/.package-lock.json web/node_modules/.package-lock.json
+	@echo '  ESBUILD tests/http'
+	@mkdir -p $(@D) && rm -rf $(@D)/upgrade $(@D)/*.js $(@D)/support/*.js
 	@ln -sfn $(abspath $(NODE_MODULES)) $(@D)/node_modules
 	@printf '{"type":"module"}\n' >$(@D)/package.json
-	@printf '{"extends":"%s","compilerOptions":{"rootDir":"%s","outDir":".","paths":{"#api":["./api.d.ts"]}},"include":["%s"]}\n' \
-	    $(abspath tests/http/tsconfig.json) $(abspath tests/http) '$(abspath tests/http)/**/*.ts' >$@
-
-$(CLIENT)/compiled: $(CLIENT)/tsconfig.json $(CLIENT)/api.d.ts tests/http/tsconfig.json $(CLIENT_SRCS)
-	@echo '  TSC tests/http'
-	@rm -rf $(CLIENT)/upgrade $(CLIENT)/*.js $(CLIENT)/support/*.js
-	@$(NODE_MODULES)/.bin/tsc --noCheck -p $(CLIENT)/tsconfig.json
+	@$(STRIP_TYPES) --outbase=tests/http --outdir=$(@D) $(CLIENT_SRCS)
 	@touch $@
 
 $(BUILD)/tools/nginx:

@@ -4,7 +4,7 @@
 FRONTEND           = $(BUILD)/client
 FRONTEND_SRCS      = $(wildcard api/client/src/*.ts api/client/src/*/*.ts)
 FRONTEND_TESTS     = $(FRONTEND)/tests/client
-FRONTEND_TEST_SRCS = $(wildcard tests/client/*.ts tests/client/*/*.ts tests/http/support/*.ts)
+FRONTEND_TEST_SRCS = $(wildcard tests/client/*.ts tests/client/*/*.ts tests/http/support/*.ts) tests/http/locks/cluster.ts
 PACKAGE            = $(FRONTEND)/package
 
 .PHONY: client check-frontend
@@ -34,19 +34,11 @@ $(PACKAGE)/made: $(FRONTEND)/tsconfig.json $(FRONTEND)/types/api.d.ts api/client
 	@sed 's/"version": "0.0.0"/"version": "$(VERSION)"/' api/client/package.json >$(PACKAGE)/package.json
 	@touch $@
 
-# `paths` is for the compiler, `imports` for node.
-$(FRONTEND)/tests/tsconfig.json: mk/frontend.mk
-	@mkdir -p $(@D)
+$(FRONTEND)/tests/compiled: $(PACKAGE)/made $(FRONTEND_TEST_SRCS) web/node_modules/.package-lock.json
+	@echo '  ESBUILD tests/client'
+	@rm -rf $(@D)/client $(@D)/http
 	@printf '{"type":"module","imports":{"#client":"./package/dist/node.js","#client/*":"./package/dist/*"}}\n' >$(FRONTEND)/package.json
-	@printf '{"extends":"%s","compilerOptions":{"rootDir":"%s","outDir":".","lib":["ES2022","DOM","DOM.Iterable"],%s},"include":["%s"]}\n' \
-	    $(abspath tests/http/tsconfig.json) $(abspath tests) \
-	    '"paths":{"#api":["../types/api.d.ts"],"#client":["../package/dist/index.d.ts"],"#client/*":["../package/dist/*"],"/client/index.js":["../package/dist/index.d.ts"],"playwright-core":["../node_modules/playwright-core/index.d.ts"]}' \
-	    '$(abspath tests/client)/**/*.ts' >$@
-
-$(FRONTEND)/tests/compiled: $(FRONTEND)/tests/tsconfig.json $(PACKAGE)/made tests/http/tsconfig.json $(FRONTEND_TEST_SRCS)
-	@echo '  TSC tests/client'
-	@rm -rf $(FRONTEND)/tests/client $(FRONTEND)/tests/http
-	@$(NODE_MODULES)/.bin/tsc --noCheck -p $(FRONTEND)/tests/tsconfig.json
+	@$(STRIP_TYPES) --outbase=tests --outdir=$(@D) $(FRONTEND_TEST_SRCS)
 	@touch $@
 
 check-client: $(FRONTEND)/tests/compiled

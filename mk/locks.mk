@@ -3,8 +3,6 @@
 .PHONY: check-locks-cluster check-locks-mutations bench-locks
 CHECK_FULL_STAGES += check-locks-cluster check-locks-mutations
 
-$(CLIENT)/compiled: $(wildcard tests/http/locks/*.ts)
-
 ## make check-locks-cluster   three daemons on MongoDB through kills, a pause and a partition (PROFILE=test)
 check-locks-cluster: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
 	@mkdir -p $(BUILD)/totals && echo '0 0 1' >$(BUILD)/totals/$@@$(PROFILE)

@@ -58,8 +58,6 @@ $(BUILD)/tools/mongorestore:
 check-mongodb-cluster: $(BUILD)/tools/mongorestore
 check-mongodb-cluster: export PATH := $(PATH):$(abspath $(BUILD))/tools/mongorestore-env/bin
 
-$(CLIENT)/compiled: $(wildcard tests/http/cluster/*.ts)
-
 # Checks that the benchmark completes with many clients, not how fast it is.
 check-mongodb-bench: $(BENCH) $(PROGRAMS) $(MONGODB)
 	@mkdir -p $(BUILD)/$@

@@ -2,8 +2,6 @@ CHECK_FULL_STAGES += check-kappa
 
 .PHONY: check-kappa
 
-$(CLIENT)/compiled: $(wildcard tests/http/statistics/*.ts)
-
 ## make check-kappa     compare the agreement statistics with statsmodels (PROFILE=test)
 check-kappa: $(CLIENT)/compiled $(PROGRAMS)
 	@NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(CLIENT)/statistics
