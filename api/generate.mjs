@@ -262,6 +262,14 @@ function refusals(command) {
 // Headers of requests.
 function headerParameters() {
   const made = components.parameters;
+  made.Range = {
+    name: 'Range', in: 'header', schema: { type: 'string' },
+    description: 'One range of bytes: `bytes=0-65535`, `bytes=1024-` or `bytes=-1024`. Anything else gets the whole file.',
+  };
+  made.IfRange = {
+    name: 'If-Range', in: 'header', schema: { type: 'string' },
+    description: "`Range` is ignored unless this is the file's `ETag`.",
+  };
   made.IdempotencyKey = {
     name: 'Idempotency-Key', in: 'header', required: true, schema: { type: 'string', format: 'uuid' },
     description: 'A client-generated UUID of any version except 8. Use a new one per command and the same one for retries.',
@@ -329,7 +337,8 @@ function headersOf(command) {
   const names = [];
   if (command.idempotencyKey) names.push('IdempotencyKey');
   if (command.writes && command.conditional) names.push('IfMatch', 'IfNoneThere');
-  if (!command.writes && command.contentType !== 'text/event-stream') names.push('IfNoneMatch');
+  if (command.method === 'get' && command.contentType !== 'text/event-stream') names.push('IfNoneMatch');
+  if (command.sendsFile) names.push('Range', 'IfRange');
   if (command.fenceable) names.push('LockToken');
   if (command.beginsOperation) names.push('Prefer');
   return names;
@@ -380,7 +389,23 @@ function accepted(command) {
   };
 }
 
+function download(command) {
+  const header = description => ({ description, schema: { type: 'string' } });
+  const headers = {
+    ...answerHeaders(command), ETag: header("The file's SHA-256, in quotes."), 'Accept-Ranges': header('`bytes`.'),
+    'Content-Disposition': header("`attachment`, with the file's name."),
+  };
+  const file = { schema: { type: 'string', format: 'binary' }, example: words('operations', command.name, 'response') };
+  const content = { 'application/pdf': file, 'application/octet-stream': file };
+  return {
+    200: { description: 'The whole file.', headers, content },
+    206: { description: 'The requested range.', headers: { ...headers, 'Content-Range': header('`bytes FIRST-LAST/SIZE`.') }, content },
+    304: ref('responses', 'NotModified'),
+  };
+}
+
 function success(command) {
+  if (command.sendsFile) return download(command);
   if (command.beginsOperation) return accepted(command);
   const streamed = command.streamed ? ' Streamed; discard a truncated response.' : '';
   const responses = {
@@ -400,9 +425,9 @@ const fileTypes = ['text/csv', 'text/tab-separated-values', 'application/x-resea
 function requestBody(command) {
   if (!command.references)
     return { required: tables.types[command.request].some(field => field.need !== 'optional'), content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
-  const file = { schema: { type: 'string' } };
+  const file = { schema: { type: 'string', ...(command.storesFile && { format: 'binary' }) } };
   const example = { ...file, example: words('operations', command.name, 'request') };
-  return { required: true, content: Object.fromEntries(fileTypes.map((type, i) => [type, i === 0 ? example : file])) };
+  return { required: true, content: Object.fromEntries((command.storesFile ? ['application/pdf', 'application/octet-stream'] : fileTypes).map((type, i) => [type, i === 0 ? example : file])) };
 }
 
 const size = bytes => (bytes % 1048576 === 0 ? `${bytes / 1048576} MiB` : `${bytes / 1024} KiB`);
@@ -413,7 +438,7 @@ function operation(command) {
   const sentences = [words('operations', command.name, 'description')];
   const needs = words('capabilities', command.needs);
   const hasBody = command.request !== null || command.references;
-  const limit = !hasBody ? '' : `The body has at most ${size(command.bodyLimitBytes)}.`;
+  const limit = !hasBody || command.storesFile ? '' : `The body has at most ${size(command.bodyLimitBytes)}.`;
   if (needs !== '' || limit !== '') sentences.push([needs, limit].filter(Boolean).join(' '));
   const made = {
     operationId: camel(command.name),

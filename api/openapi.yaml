@@ -114,6 +114,8 @@ tags:
     description: Getting the next study, holding it while you work, and releasing studies in batches.
   - name: Progress and notices
     description: How far a stage is, what needs a person, and hints that something changed.
+  - name: Files
+    description: The reports and supplements of studies. See `docs/api/files.md`.
   - name: Reconciliation
     description: Tasks, the blinded comparison, gold and queries.
   - name: Locks
@@ -9049,6 +9051,820 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: SearchStudies
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/files:
+    post:
+      operationId: uploadFile
+      tags:
+        - Files
+      summary: Attach a file to a study
+      description: |-
+        The body is the file, with any media type except `multipart/form-data`. Needs the role `reviewer` or `admin`. A report marks
+        the study `retrieved`. The file appears whole or not at all, and sending the same bytes again continues an interrupted upload.
+        If the study already has them, the receipt names that file; a supplement that is sent as a report becomes one.
+
+        The limits are `file-max-mib` (200 MiB by default; `BodyTooLarge`), `project-files-max-mib` and 50 files for a study
+        (`SizeLimitExceeded`). A `Content-Length` above 1 MiB is checked against all of them before the body is read.
+        An empty file, and a web page that claims to be a PDF, are `ValidationFailed`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - name: name
+          in: query
+          description: The file's name, at most 400 bytes. Directories are dropped. The default is its kind, with `.pdf` for a PDF.
+          schema:
+            type: string
+        - name: kind
+          in: query
+          description: The default is `report`.
+          schema:
+            type: string
+            enum:
+              - report
+              - supplement
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/pdf:
+            schema:
+              type: string
+              format: binary
+            example: "%PDF-1.7 …"
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FileReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57
+                sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                sizeBytes: 482113
+                alreadyAttached: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UploadFile
+      x-capability: nothing
+      x-max-bytes: 1073741824
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: listFiles
+      tags:
+        - Files
+      summary: List a study's files
+      description: |-
+        All of them, with those of the studies merged into it. Reports come first, then supplements.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FileList"
+              example:
+                items:
+                  - id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57
+                    studyId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+                    name: Doe 2019.pdf
+                    kind: report
+                    mediaType: application/pdf
+                    sizeBytes: 482113
+                    sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                    canDelete: false
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListFiles
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/files/{file}:
+    get:
+      operationId: getFile
+      tags:
+        - Files
+      summary: Download a file
+      description: |-
+        The whole file or one range of it, as an attachment. An id always names the same bytes.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/File"
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/Range"
+        - $ref: "#/components/parameters/IfRange"
+      responses:
+        "200":
+          description: The whole file.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              description: The file's SHA-256, in quotes.
+              schema:
+                type: string
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Accept-Ranges:
+              description: "`bytes`."
+              schema:
+                type: string
+            Content-Disposition:
+              description: "`attachment`, with the file's name."
+              schema:
+                type: string
+          content:
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+              example: "%PDF-1.7 …"
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+              example: "%PDF-1.7 …"
+        "206":
+          description: The requested range.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              description: The file's SHA-256, in quotes.
+              schema:
+                type: string
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Accept-Ranges:
+              description: "`bytes`."
+              schema:
+                type: string
+            Content-Disposition:
+              description: "`attachment`, with the file's name."
+              schema:
+                type: string
+            Content-Range:
+              description: "`bytes FIRST-LAST/SIZE`."
+              schema:
+                type: string
+          content:
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+              example: "%PDF-1.7 …"
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+              example: "%PDF-1.7 …"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "416":
+          $ref: "#/components/responses/RangeNotSatisfiable"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetFile
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - RangeNotSatisfiable
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    delete:
+      operationId: deleteFile
+      tags:
+        - Files
+      summary: Delete a file
+      description: |-
+        For its uploader and administrators. The study's retrieval status stays. The bytes are erased in the background, unless
+        another study has the same file.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/File"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteFile
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/file-storage:
+    get:
+      operationId: getFileStorage
+      tags:
+        - Files
+      summary: Read the limits on files
+      description: |-
+        Check a file against them before sending it, because a browser may not show an early refusal.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FileStorageView"
+              example:
+                usedBytes: 482113
+                maxProjectBytes: 21474836480
+                maxFileBytes: 209715200
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetFileStorage
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/file-matches:
+    post:
+      operationId: matchFiles
+      tags:
+        - Files
+      summary: Find the studies that files belong to
+      description: |-
+        Changes nothing. Matches by `pdfRelativePath`, then by an identifier in the name, then by `doi` and `title`. A file with equal
+        evidence for several studies is `ambiguous`. Every study is read, so send many files in one request.
+
+        Any role in the project may do this. The body has at most 8 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FileMatchRequest"
+            example:
+              files:
+                - path: pdfs/10.1000_182.pdf
+                - path: pdfs/download.pdf
+                  doi: 10.1000/183
+                  title: Aspirin in acute stroke
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FileMatchList"
+              example:
+                items:
+                  - path: pdfs/10.1000_182.pdf
+                    result: matched
+                    matchedBy: name
+                    kind: report
+                    studies:
+                      - id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+                        title: Aspirin after stroke
+                        year: 2019
+                  - path: pdfs/download.pdf
+                    result: unmatched
+                    kind: report
+                    studies: []
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: MatchFiles
+      x-capability: read
+      x-max-bytes: 8388608
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/missing-full-texts:
+    get:
+      operationId: listMissingFullTexts
+      tags:
+        - Files
+      summary: List the studies that lack a full text
+      description: |-
+        Studies without a report that have reached a stage which requires an inclusion or has a form; all studies without a report
+        while there is no such stage. Those marked `notRetrieved` are listed too. A page may be short or empty and still have a `next`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - name: stage
+          in: query
+          description: Only studies that have reached this stage.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MissingFullTextPage"
+              example:
+                items:
+                  - id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+                    title: Aspirin after stroke
+                    year: 2019
+                    doi: 10.1000/182
+                    retrieval: sought
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListMissingFullTexts
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/missing-full-texts.ris:
+    get:
+      operationId: exportMissingFullTexts
+      tags:
+        - Files
+      summary: Export the studies that lack a full text
+      description: |-
+        The same studies as RIS, for a reference manager to fetch their PDFs.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: stage
+          in: query
+          description: Only studies that have reached this stage.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/x-research-info-systems:
+              schema:
+                type: string
+              example: |-
+                TY  - JOUR
+                TI  - Aspirin after stroke
+                DO  - 10.1000/182
+                ER  -
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportMissingFullTexts
       x-capability: read
       x-outcomes:
         - RetryableConflict
@@ -26002,6 +26818,12 @@ paths:
             type: integer
             minimum: 1
             maximum: 2
+        - name: files
+          in: query
+          description: Include the reports and supplements, which `files.csv` lists.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -30729,6 +31551,8 @@ components:
         - `malformedEntry`: This BibTeX entry has an unbalanced brace or quote, or is cut off.
         - `outsideRecord`: These lines belong to no record: a start tag such as "TY  - " is missing before them.
         - `unterminatedRecord`: This record has no end, such as "ER  - ": the file ends inside it, or another starts in the middle of a line. It may be cut off.
+        - `emptyFile`: The file is empty. Its download may have failed.
+        - `webPage`: This is a web page (HTML), not a PDF. It may be a publisher's sign-in page: download the PDF again.
       enum:
         - malformedId
         - duplicateId
@@ -30892,6 +31716,8 @@ components:
         - malformedEntry
         - outsideRecord
         - unterminatedRecord
+        - emptyFile
+        - webPage
     ExclusionReason:
       type: object
       description: A primary reason to exclude a study.
@@ -31742,6 +32568,271 @@ components:
           maxLength: 60000
           x-max-bytes: 60000
           description: The value after.
+    FileCandidate:
+      type: object
+      description: A study, with its title and authors shortened.
+      required:
+        - id
+        - title
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The title.
+        authors:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Free text, as the source gives it.
+        year:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 9999
+          description: Of publication.
+    FileClues:
+      type: object
+      description: What is known about a file.
+      required:
+        - path
+      properties:
+        path:
+          type: string
+          maxLength: 4096
+          x-max-bytes: 4096
+          description: Its name, after any directories.
+        doi:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The DOI on its first pages.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The title on its first pages or in its metadata.
+        sha256:
+          type:
+            - string
+            - "null"
+          maxLength: 64
+          x-max-bytes: 64
+          description: Its SHA-256 in lower-case hexadecimal, to learn whether it is attached already.
+      additionalProperties: false
+    FileKind:
+      type: string
+      description: A `report` is the study's full text. A `supplement` is any other file.
+      enum:
+        - report
+        - supplement
+    FileList:
+      type: object
+      description: A study's files.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 3200
+          items:
+            $ref: "#/components/schemas/FileView"
+          description: All of them.
+    FileMatchBasis:
+      type: string
+      description: The evidence that decided.
+      enum:
+        - path
+        - name
+        - doi
+        - title
+    FileMatchList:
+      type: object
+      description: The matches.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/FileMatchView"
+          description: One for each file, in the request's order.
+    FileMatchRequest:
+      type: object
+      description: Files that are yet to be uploaded.
+      required:
+        - files
+      properties:
+        files:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/FileClues"
+          description: At most 1000.
+      additionalProperties: false
+    FileMatchResult:
+      type: string
+      description: "`matched`: one study. `attached`: that study already has these bytes. `ambiguous`: several studies.
+        `unmatched`: none."
+      enum:
+        - matched
+        - attached
+        - ambiguous
+        - unmatched
+    FileMatchView:
+      type: object
+      description: The studies that a file may belong to.
+      required:
+        - path
+        - result
+        - kind
+        - studies
+      properties:
+        path:
+          type: string
+          maxLength: 4096
+          x-max-bytes: 4096
+          description: As in the request.
+        result:
+          $ref: "#/components/schemas/FileMatchResult"
+          description: Whether it can be uploaded.
+        matchedBy:
+          $ref: "#/components/schemas/FileMatchBasis"
+          description: Absent without a study.
+        kind:
+          $ref: "#/components/schemas/FileKind"
+          description: The kind that its name suggests.
+        studies:
+          type: array
+          maxItems: 5
+          items:
+            $ref: "#/components/schemas/FileCandidate"
+          description: The match, or the first five candidates of an ambiguous file.
+    FileReceipt:
+      type: object
+      description: The attached file.
+      required:
+        - commandId
+        - stamp
+        - id
+        - sha256
+        - sizeBytes
+        - alreadyAttached
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        sha256:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: SHA-256 of its bytes, hexadecimal.
+        sizeBytes:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Its size.
+        alreadyAttached:
+          type: boolean
+          description: The study already had a file with these bytes.
+    FileStorageView:
+      type: object
+      description: The space for a project's files.
+      required:
+        - usedBytes
+        - maxProjectBytes
+        - maxFileBytes
+      properties:
+        usedBytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Identical files count once.
+        maxProjectBytes:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The limit of `usedBytes`.
+        maxFileBytes:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The limit for one file.
+    FileView:
+      type: object
+      description: A report or supplement.
+      required:
+        - id
+        - studyId
+        - name
+        - kind
+        - mediaType
+        - sizeBytes
+        - sha256
+        - canDelete
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        studyId:
+          type: string
+          format: uuid
+          description: The study it was attached to, which may since have been merged into this one.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        kind:
+          $ref: "#/components/schemas/FileKind"
+          description: Whether it is the full text.
+        mediaType:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: "`application/pdf` if it begins like a PDF, and otherwise `application/octet-stream`."
+        sizeBytes:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Its size.
+        sha256:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: SHA-256 of its bytes, hexadecimal.
+        uploadedBy:
+          type: string
+          format: uuid
+          description: Shown to the uploader, and to administrators and reconcilers from whom no vote on the study is hidden.
+        uploadedAt:
+          type: string
+          format: date-time
+          description: Shown with `uploadedBy`.
+        canDelete:
+          type: boolean
+          description: The caller's roles allow deleting it.
     FindDuplicatesRequest:
       type: object
       description: A duplicate search.
@@ -33146,6 +34237,7 @@ components:
         - merge
         - pool
         - gold
+        - file
     IntegrityView:
       type: object
       description: The latest automatic integrity check, and the project's restores.
@@ -34227,6 +35319,83 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: MethodNotAllowed
           retryable: false
+    MissingFullText:
+      type: object
+      description: A study without a report.
+      required:
+        - id
+        - title
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title.
+        authors:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Free text, as the source gives it.
+        year:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 9999
+          description: Of publication.
+        journal:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The journal's name.
+        customId:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The project's own identifier, unique in it.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The DOI. Requests accept any common spelling; responses are normalised.
+        pmid:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The PubMed id.
+        url:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The study's URL.
+        retrieval:
+          $ref: "#/components/schemas/RetrievalStatus"
+          description: The full text's retrieval status, if one was recorded.
+    MissingFullTextPage:
+      type: object
+      description: One page of studies without a report.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/MissingFullText"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
     NextReceipt:
       type: object
       description: The claimed study, or why there is none.
@@ -36748,6 +37917,54 @@ components:
           x-max-bytes: 2000
           description: The concern.
       additionalProperties: false
+    RangeNotSatisfiable:
+      type: object
+      description: The range is outside the file. The client has a bug.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:range-not-satisfiable
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: A fixed summary of the outcome.
+        status:
+          type: integer
+          const: 416
+          description: The HTTP status.
+        detail:
+          type: string
+          description: A message for the user.
+        instance:
+          type: string
+          description: The request id, as it appears in the log.
+        outcome:
+          type: string
+          const: RangeNotSatisfiable
+          description: The error type. Clients should branch on this.
+        retryable:
+          type: boolean
+          const: false
+          description: Whether the same request may succeed later.
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+      examples:
+        - type: urn:evidenced:problem:range-not-satisfiable
+          title: The range is outside the file
+          status: 416
+          detail: The requested range starts after the end of the file.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: RangeNotSatisfiable
+          retryable: false
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -40889,6 +42106,14 @@ components:
       schema:
         type: boolean
         default: false
+    File:
+      name: file
+      in: path
+      required: true
+      description: The file's id.
+      schema:
+        type: string
+        format: uuid
     Form:
       name: form
       in: path
@@ -40926,6 +42151,12 @@ components:
         type: string
       description: "`*`: create only; 412 if the resource exists. A request without this or `If-Match` gets 428."
       example: "*"
+    IfRange:
+      name: If-Range
+      in: header
+      schema:
+        type: string
+      description: "`Range` is ignored unless this is the file's `ETag`."
     Investigator:
       name: investigator
       in: path
@@ -41021,6 +42252,12 @@ components:
       schema:
         type: string
         format: uuid
+    Range:
+      name: Range
+      in: header
+      schema:
+        type: string
+      description: "One range of bytes: `bytes=0-65535`, `bytes=1024-` or `bytes=-1024`. Anything else gets the whole file."
     Result:
       name: result
       in: query
@@ -41158,6 +42395,15 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/PreconditionRequired"
+    RangeNotSatisfiable:
+      description: The range is outside the file.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/RangeNotSatisfiable"
     Transport:
       description: |-
         - `MethodNotAllowed`: Method not allowed.

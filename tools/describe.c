@@ -170,6 +170,8 @@ static json_t *command_of(const struct evd_command *command) {
     json_object_set_new(made, "contentType", string_or_null(command->content_type));
     json_object_set_new(made, "anonymous", json_boolean(command->anonymous));
     json_object_set_new(made, "streamed", json_boolean(command->streamed));
+    json_object_set_new(made, "storesFile", json_boolean(command->stores_file));
+    json_object_set_new(made, "sendsFile", json_boolean(command->sends_file));
     return made;
 }
 

@@ -205,12 +205,23 @@ static bool on_head(void *self, struct evd_http_exchange *exchange, size_t *ret_
     if (reply == NULL) {
         *ret_body_limit_bytes =
             request->is_backup ? EVD_EDGE_OPERATOR_BODY_BYTES : request->call.command->body_limit_bytes;
+        if (!request->is_backup && request->call.command->stores_file) {
+            *ret_body_limit_bytes = (size_t)request->edge->options.max_file_bytes;
+            exchange->needs_precheck = exchange->content_length > EVD_HTTP_SPOOL_ABOVE_BYTES;
+        }
         return false;
     }
     *ret_answer = reply->response;
     request->body_bytes = ret_answer->body.size_bytes;
     evd_edge_note(request);
     return true;
+}
+
+static void on_precheck(void *self, struct evd_http_exchange *exchange) {
+    struct evd_edge_request *request = exchange->application;
+    (void)self;
+    request->call.precheck_bytes = (int64_t)exchange->content_length;
+    evd_edge_submit(request);
 }
 
 static void on_whole(void *self, struct evd_http_exchange *exchange) {
@@ -257,6 +268,7 @@ void evd_edge_application(struct evd_edge *edge, enum evd_edge_door door,
                           struct evd_http_application *ret_application) {
     *ret_application = (struct evd_http_application){.self = &edge->doors[door],
                                                      .head = on_head,
+                                                     .precheck = on_precheck,
                                                      .whole = on_whole,
                                                      .more = on_more,
                                                      .refuse = on_refuse,

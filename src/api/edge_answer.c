@@ -96,7 +96,8 @@ static struct evd_text digest_etag(struct evd_edge_request *request, struct evd_
 }
 
 /* Weak comparison, RFC 9110 §13.1.2: an entry may carry `W/`. */
-static bool names_etag(struct evd_text list, struct evd_text etag) {
+bool evd_edge_is_cached(const struct evd_edge_request *request, struct evd_text etag) {
+    struct evd_text list = evd_http_exchange_header(request->exchange, "If-None-Match");
     while (list.size_bytes > 0) {
         const char *comma = memchr(list.bytes, ',', list.size_bytes);
         size_t size_bytes = comma == NULL ? list.size_bytes : (size_t)(comma - list.bytes);
@@ -134,8 +135,7 @@ void evd_edge_consistency_headers(struct evd_edge_request *request, struct evd_e
 static struct evd_edge_reply *view_reply(struct evd_edge_request *request) {
     const struct evd_call *call = &request->call;
     struct evd_text etag = etag_of(request);
-    struct evd_text known = evd_http_exchange_header(request->exchange, "If-None-Match");
-    bool same = names_etag(known, etag);
+    bool same = evd_edge_is_cached(request, etag);
     struct evd_edge_reply *reply = evd_edge_reply_new(request, same ? 304 : 200);
     evd_edge_reply_header(reply, "ETag", etag);
     evd_edge_reply_header(reply, "Cache-Control",
@@ -165,6 +165,7 @@ const char *evd_edge_content_type(const struct evd_command *command) {
 
 struct evd_edge_reply *evd_edge_call_reply(struct evd_edge_request *request) {
     const struct evd_call *call = &request->call;
+    if (call->download != NULL) return evd_edge_download_reply(request);
     if (call->outcome.code != EVD_OK) return evd_edge_problem(request, &call->outcome, 0);
     bool is_view = call->command->commit == EVD_COMMIT_READ;
     struct evd_edge_reply *reply = is_view ? view_reply(request) : receipt_reply(request);

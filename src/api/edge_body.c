@@ -66,6 +66,11 @@ static bool is_file(struct evd_text type, struct evd_text parameters, enum evd_m
 static bool is_taken(struct evd_edge_request *request, bool is_reference_file) {
     struct evd_text parameters = evd_http_exchange_header(request->exchange, "Content-Type");
     struct evd_text type = cut(&parameters, ';');
+    if (is_reference_file && request->call.command->stores_file) {
+        bool is_pdf = evd_text_equal_ignoring_case(type, EVD_TEXT("application/pdf"));
+        request->call.media = is_pdf ? EVD_MEDIA_PDF : EVD_MEDIA_FILE;
+        return !evd_text_equal_ignoring_case(type, EVD_TEXT("multipart/form-data"));
+    }
     if (is_reference_file) return is_file(type, parameters, &request->call.media);
     return evd_text_equal_ignoring_case(type, EVD_TEXT("application/json"));
 }
@@ -73,7 +78,11 @@ static bool is_taken(struct evd_edge_request *request, bool is_reference_file) {
 static struct evd_edge_reply *refuse(struct evd_edge_request *request, bool is_reference_file) {
     if (!request->exchange->is_chunked && evd_http_exchange_header(request->exchange, "Content-Length").bytes == NULL)
         return evd_edge_problem_of(request, EVD_LENGTH_REQUIRED);
-    return is_taken(request, is_reference_file) ? NULL : evd_edge_problem_of(request, EVD_UNSUPPORTED_MEDIA_TYPE);
+    if (is_taken(request, is_reference_file)) return NULL;
+    if (!is_reference_file || !request->call.command->stores_file)
+        return evd_edge_problem_of(request, EVD_UNSUPPORTED_MEDIA_TYPE);
+    return evd_edge_refuse(request, EVD_UNSUPPORTED_MEDIA_TYPE,
+                           EVD_TEXT("Send the file itself as the body, not as a form (multipart/form-data)."));
 }
 
 struct evd_edge_reply *evd_edge_refuse_body(struct evd_edge_request *request) {

@@ -176,7 +176,9 @@ static void prepare(void *self) {
 static void on_done(struct evd_call *call) {
     struct evd_edge_request *request = call->owner;
     request->outcome = call->outcome.code;
-    if (call->command->streamed)
+    if (call->precheck_bytes > 0)
+        evd_edge_precheck_done(request);
+    else if (call->command->streamed)
         evd_edge_stream_run_done(request);
     else if (call->command->commit == EVD_COMMIT_OPERATION && call->outcome.code == EVD_OK)
         evd_edge_operation_done(request);
@@ -220,6 +222,7 @@ void evd_edge_submit(struct evd_edge_request *request) {
     evd_arena_init(&call->attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     call->body = request->exchange->body;
     call->temporary = (struct evd_temporary_space){edge->options.temporary_directory, edge->options.free_bytes_floor};
+    call->file_limits = (struct evd_file_limits){edge->options.max_file_bytes, edge->options.max_project_file_bytes};
     call->body_is_mapped = request->exchange->body_is_mapped;
     call->deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + edge->options.deadline_ms;
     call->done = on_done;

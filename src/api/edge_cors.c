@@ -5,9 +5,11 @@
 #include "edge_private.h"
 
 #define REQUEST_HEADERS                                                                                                \
-    "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent, Lock-Token"
+    "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent, Lock-Token, "         \
+    "Range, If-Range"
 #define EXPOSED_HEADERS                                                                                                \
-    "ETag, Location, Retry-After, Preference-Applied, X-Request-Id, Idempotency-Replayed, Read-Consistency, As-Of"
+    "ETag, Location, Retry-After, Preference-Applied, X-Request-Id, Idempotency-Replayed, Read-Consistency, As-Of, "   \
+    "Accept-Ranges, Content-Range, Content-Disposition"
 
 static bool is_allowed(struct evd_edge *edge, struct evd_text origin) {
     bool found = false;

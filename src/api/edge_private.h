@@ -15,7 +15,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-enum { EVD_EDGE_LIST_MOST = 64, EVD_EDGE_LOOPBACKS = 2, EVD_EDGE_HEADERS = 10 };
+enum { EVD_EDGE_LIST_MOST = 64, EVD_EDGE_LOOPBACKS = 2, EVD_EDGE_HEADERS = 14 };
 
 struct evd_edge_at {
     struct evd_edge *edge;
@@ -106,6 +106,9 @@ struct evd_edge_reply *evd_edge_unauthenticated(struct evd_edge_request *request
 
 /** Of the answer of a call that went well. */
 const char *evd_edge_content_type(const struct evd_command *command);
+
+/** Does If-None-Match name this ETag? */
+bool evd_edge_is_cached(const struct evd_edge_request *request, struct evd_text etag);
 
 /** The answer of a call that is done. */
 struct evd_edge_reply *evd_edge_call_reply(struct evd_edge_request *request);
@@ -228,6 +231,17 @@ void evd_edge_stream_run_done(struct evd_edge_request *request);
 
 /** The next piece is wanted. */
 void evd_edge_stream_more(struct evd_edge_request *request);
+
+/* edge_file.c */
+
+/** The precheck of an upload is done: refuse it, or accept its body. */
+void evd_edge_precheck_done(struct evd_edge_request *request);
+
+/** Reads the headers of a download into the call. */
+void evd_edge_take_download(struct evd_edge_request *request);
+
+/** The status and headers of a download after its first run: 200, 206, 304 or a problem. */
+struct evd_edge_reply *evd_edge_download_reply(struct evd_edge_request *request);
 
 /* edge_events.c */
 

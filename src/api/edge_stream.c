@@ -41,6 +41,10 @@ struct beginning {
 
 static void make_head(void *self) {
     struct beginning *beginning = self;
+    if (beginning->request->call.download != NULL) {
+        beginning->reply = evd_edge_download_reply(beginning->request);
+        return;
+    }
     beginning->reply = evd_edge_reply_new(beginning->request, 200);
     evd_edge_reply_header(beginning->reply, "Cache-Control", EVD_TEXT("no-store"));
     evd_edge_consistency_headers(beginning->request, beginning->reply);
@@ -59,7 +63,7 @@ static void begin(struct evd_edge_request *request) {
         return;
     }
     struct evd_http_response response = beginning.reply->response;
-    response.content_type = evd_edge_content_type(request->call.command);
+    if (response.content_type == NULL) response.content_type = evd_edge_content_type(request->call.command);
     response.body = request->call.receipt;
     response.streamed = true;
     request->streams = true;
@@ -88,7 +92,7 @@ void evd_edge_stream_run_done(struct evd_edge_request *request) {
     bool more = call->outcome.code == EVD_OK && call->stream.more;
     if (request->streams) {
         go_on(request);
-    } else if (!more) {
+    } else if (!more || (call->download != NULL && evd_edge_is_cached(request, call->download->etag))) {
         evd_edge_leave_with(request, evd_edge_call_reply);
     } else if (call->receipt.size_bytes == 0) {
         evd_edge_stream_more(request);

@@ -168,5 +168,6 @@ struct evd_edge_reply *evd_edge_take(struct evd_edge_request *request) {
     if (refusal == NULL) refusal = evd_edge_take_lock_token(request);
     if (refusal == NULL) refusal = take_query(request);
     evd_edge_take_wait(request);
+    if (request->call.command->sends_file) evd_edge_take_download(request);
     return refusal;
 }

@@ -45,3 +45,10 @@ struct evd_sha256 evd_sha256_of_parts(const struct evd_text *parts, size_t count
 bool evd_sha256_equal(const struct evd_sha256 *a, const struct evd_sha256 *b) {
     return memcmp(a->bytes, b->bytes, sizeof a->bytes) == 0;
 }
+
+struct evd_text evd_sha256_text(struct evd_sha256 digest, struct evd_arena *arena) {
+    char text[2 * EVD_SHA256_BYTES + 1];
+    for (size_t i = 0; i < EVD_SHA256_BYTES; i++)
+        (void)snprintf(text + 2 * i, 3, "%02x", digest.bytes[i]);
+    return evd_text_copy(arena, evd_text_from(text));
+}

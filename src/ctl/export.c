@@ -18,6 +18,7 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     evd_buffer_print(&target, "%s%s", path, query);
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_GOLD)) evd_ctl_query(&target, "gold", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_NAMES)) evd_ctl_query(&target, "names", EVD_TEXT("true"));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
     if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
@@ -178,7 +179,7 @@ static enum evd_ctl_exit review(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_review = {
     .name = "export review",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FORMAT_VERSION),
+    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FORMAT_VERSION) | EVD_CTL_TAKES(FILES),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export all data sets as a zip with a manifest.",
     .example = "evidencectl export review --as-of 2026-03-01 -o review.zip",

@@ -116,19 +116,22 @@ static bool open_keyring(struct evd_daemon *daemon, char *ret_error) {
 
 static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
     daemon->operations = evd_operations_new(daemon->clock);
-    struct evd_edge_options options = {.clock = daemon->clock,
-                                       .keyring = daemon->keyring,
-                                       .log = daemon->log,
-                                       .operations = daemon->operations,
-                                       .temporary_directory = text_of(daemon, EVD_CONFIG_DATA),
-                                       .free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB,
-                                       .deadline_ms = (int64_t)number_of(daemon, EVD_CONFIG_DEADLINE_MS),
-                                       .event_streams = number_of(daemon, EVD_CONFIG_CONNECTIONS) / 2,
-                                       .event_interval_ms = (int64_t)number_of(daemon, EVD_CONFIG_EVENT_INTERVAL_MS),
-                                       .sends_mail = text_of(daemon, EVD_CONFIG_SMTP_SERVER)[0] != '\0',
-                                       .version = EVD_VERSION,
-                                       .profile = PROFILE,
-                                       .store_format = evd_daemon_store_format(daemon)};
+    struct evd_edge_options options = {
+        .clock = daemon->clock,
+        .keyring = daemon->keyring,
+        .log = daemon->log,
+        .operations = daemon->operations,
+        .temporary_directory = text_of(daemon, EVD_CONFIG_DATA),
+        .free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB,
+        .max_file_bytes = (int64_t)(number_of(daemon, EVD_CONFIG_FILE_MAX_MIB) * EVD_MIB),
+        .max_project_file_bytes = (int64_t)(number_of(daemon, EVD_CONFIG_PROJECT_FILES_MAX_MIB) * EVD_MIB),
+        .deadline_ms = (int64_t)number_of(daemon, EVD_CONFIG_DEADLINE_MS),
+        .event_streams = number_of(daemon, EVD_CONFIG_CONNECTIONS) / 2,
+        .event_interval_ms = (int64_t)number_of(daemon, EVD_CONFIG_EVENT_INTERVAL_MS),
+        .sends_mail = text_of(daemon, EVD_CONFIG_SMTP_SERVER)[0] != '\0',
+        .version = EVD_VERSION,
+        .profile = PROFILE,
+        .store_format = evd_daemon_store_format(daemon)};
     if (daemon->operations == NULL) return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     options.console = daemon->console = evd_console_open(daemon->config, ret_error, EVD_DAEMON_ERROR_BYTES);
     if (daemon->console == NULL) return false;

@@ -25,6 +25,7 @@ operations:
     description: |
       Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
       With `names`, `people.csv` has the names. See `docs/guide/as-of.md`.
+    query: {files: "Include the reports and supplements, which `files.csv` lists."}
     response: "(binary)"
   ExportStudies:
     tag: Exports

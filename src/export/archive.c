@@ -4,9 +4,8 @@
 #include "evidenced/workflow/discontinuity.h"
 #include "export/coverage.h"
 #include "export/export.h"
-#include "export/zip.h"
 
-enum { GOLD = 1, DORMANT = 2, SINCE_FORMAT_2 = 4 };
+enum { GOLD = 1, DORMANT = 2, SINCE_FORMAT_2 = 4, ON_REQUEST = 8 };
 
 struct data_set {
     const char *name;
@@ -125,6 +124,7 @@ static const struct data_set project_sets[] = {
     {"sources.csv", &evd_source_import_sources, "currentOnly", SINCE_FORMAT_2},
     {"retrieval.csv", &evd_source_retrieval, "currentOnly", SINCE_FORMAT_2},
     {"external-steps.csv", &evd_source_external_steps, "currentOnly", SINCE_FORMAT_2},
+    {EVD_EXPORT_FILES_TABLE, &evd_source_files, "currentOnly", ON_REQUEST},
     {"people.csv", &people_source, "currentOnly", 0},
     {"manifest.json", &manifest_source, "currentOnly", 0},
 };
@@ -149,6 +149,7 @@ static void plan_read(struct evd_call *call, const struct evd_export_stream *str
 static void add_file(const struct evd_call *call, struct evd_export_archive *archive, const struct data_set *set,
                      evd_uuid form, struct evd_text name) {
     if ((set->flags & SINCE_FORMAT_2) != 0 && evd_export_is_format_1(call)) return;
+    if ((set->flags & ON_REQUEST) != 0 && evd_call_argument(call, &evd_parameter_files).number == 0) return;
     archive->parts[archive->count] = (struct evd_export_part){.source = set->source,
                                                               .form = form,
                                                               .is_gold = (set->flags & GOLD) != 0,
@@ -191,6 +192,10 @@ static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, 
 
 const struct evd_export_source evd_source_archive = {.read = plan_read, .write = plan_write};
 
+struct evd_zip *evd_archive_zip(const struct evd_export_stream *stream) {
+    return stream->archive->zip;
+}
+
 void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page, bool has_more) {
     struct evd_export_archive *archive = stream->archive;
     if (archive->begun > 0) {
@@ -208,7 +213,8 @@ void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, s
     } else if (!has_more) {
         evd_arena_reset(&stream->part_arena);
         evd_sha256_begin(&archive->digest);
-        evd_zip_begin(archive->zip, archive->files[archive->begun].name.bytes);
+        if (archive->parts[archive->begun].source != &evd_source_files)
+            evd_zip_begin(archive->zip, archive->files[archive->begun].name.bytes);
         stream->part = archive->parts[archive->begun++];
     }
     call->receipt = evd_zip_take(archive->zip, evd_call_arena(call));

@@ -115,12 +115,7 @@ static void walk(struct evd_call *call, struct evd_export *export, struct evd_ex
 }
 
 struct evd_text evd_export_digest_text(const struct evd_sha256_running *running, struct evd_arena *arena) {
-    const struct evd_sha256 whole = evd_sha256_so_far(running);
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 2 * sizeof whole.bytes + 1);
-    for (size_t i = 0; i < sizeof whole.bytes; i++)
-        evd_buffer_print(&out, "%02x", whole.bytes[i]);
-    return evd_buffer_text(&out);
+    return evd_sha256_text(evd_sha256_so_far(running), arena);
 }
 
 static void show_files(const struct evd_export *export, struct evd_arena *arena, struct evd_export_manifest *manifest) {

@@ -42,4 +42,5 @@ EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES, &evd_parameter_format_version));
 EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES, &evd_parameter_format_version));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",
-       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_format_version));
+       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_format_version,
+                          &evd_parameter_files));

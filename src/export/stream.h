@@ -8,6 +8,7 @@
 
 #include "export/cut.h"
 #include "export/sheet.h"
+#include "export/zip.h"
 
 struct evd_export_stream;
 
@@ -32,6 +33,7 @@ struct evd_export_part {
     struct evd_gold_counts *gold; /* in the call's arena; NULL unless the file is gold with states */
     struct evd_study_cursor after;
     struct evd_export *sessions;
+    struct evd_export_files *files;
 };
 
 /* Lives in the call's arena. */
@@ -55,6 +57,12 @@ extern const struct evd_export_source evd_source_answers, evd_source_answers_lon
 
 extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval,
     evd_source_adjudications;
+
+/* For review.zip only. It adds its own entries to the archive, the last of which is its table. */
+#define EVD_EXPORT_FILES_TABLE "files.csv"
+extern const struct evd_export_source evd_source_files;
+extern const struct evd_parameter evd_parameter_files;
+struct evd_zip *evd_archive_zip(const struct evd_export_stream *stream);
 
 /** The hooks of every export. */
 void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source);

@@ -141,6 +141,33 @@ static struct evd_guard_refusal too_large(struct evd_http_private *exchange) {
     return (struct evd_guard_refusal){413, exchange->too_large};
 }
 
+static enum MHD_Result expect_body(struct evd_http_private *exchange) {
+    struct evd_guard_refusal refusal = evd_http_body_reserve(&exchange->body, exchange->shown.content_length);
+    if (refusal.status != 0) return evd_http_exchange_refuse(exchange, refusal);
+    exchange->step = EVD_STEP_BODY;
+    return MHD_YES;
+}
+
+/* After a suspension the library repeats its call about the head, so a response can still precede `100 Continue`. */
+static enum MHD_Result end_precheck(struct evd_http_private *exchange) {
+    struct evd_http_server *server = exchange->shown.server;
+    if (exchange->shown.status != 0) return answer_now(exchange, &exchange->answer);
+    atomic_store(&exchange->handover, EVD_HANDED);
+    evd_http_connection_moves(server, exchange->connection, evd_clock_monotonic_us(server->options.clock),
+                              exchange->shown.content_length);
+    return expect_body(exchange);
+}
+
+static enum MHD_Result begin_precheck(struct evd_http_private *exchange) {
+    const struct evd_http_application *application = &exchange->shown.server->options.application;
+    exchange->step = EVD_STEP_PRECHECK;
+    evd_http_connection_parked(exchange->connection);
+    application->precheck(application->self, &exchange->shown);
+    if (evd_http_exchange_is_answered(exchange)) return end_precheck(exchange);
+    evd_http_exchange_park(exchange);
+    return MHD_YES;
+}
+
 static enum MHD_Result show_head(struct evd_http_private *exchange) {
     struct asking asking = {.exchange = exchange};
     struct evd_arena *arena = &exchange->shown.arena;
@@ -150,10 +177,7 @@ static enum MHD_Result show_head(struct evd_http_private *exchange) {
     exchange->body_limit_bytes = asking.limit_bytes;
     if (exchange->shown.content_length > asking.limit_bytes)
         return evd_http_exchange_refuse(exchange, too_large(exchange));
-    struct evd_guard_refusal refusal = evd_http_body_reserve(&exchange->body, exchange->shown.content_length);
-    if (refusal.status != 0) return evd_http_exchange_refuse(exchange, refusal);
-    exchange->step = EVD_STEP_BODY;
-    return MHD_YES;
+    return exchange->shown.needs_precheck ? begin_precheck(exchange) : expect_body(exchange);
 }
 
 static enum MHD_Result take_head(struct evd_http_server *server, struct evd_http_private *exchange, const char *method,
@@ -187,7 +211,8 @@ void evd_http_exchange_hand_back(struct evd_http_private *exchange) {
 }
 
 static enum MHD_Result respond_or_buffer(struct evd_http_private *exchange) {
-    bool buffers = exchange->answer.streamed && exchange->shown.is_old && exchange->shown.method != EVD_HTTP_HEAD;
+    bool buffers = exchange->answer.streamed && exchange->answer.stream_bytes == 0 && exchange->shown.is_old &&
+                   exchange->shown.method != EVD_HTTP_HEAD;
     if (!buffers) return evd_http_respond(exchange);
     exchange->step = EVD_STEP_BUFFER;
     exchange->piece = exchange->answer.body;
@@ -241,6 +266,7 @@ enum MHD_Result evd_http_exchange_proceed(void *self, struct MHD_Connection *mhd
     if (exchange == NULL) return MHD_NO;
     switch (exchange->step) {
     case EVD_STEP_HEAD: return take_head(self, exchange, method, version);
+    case EVD_STEP_PRECHECK: return evd_http_exchange_is_answered(exchange) ? end_precheck(exchange) : MHD_YES;
     case EVD_STEP_BODY:
     case EVD_STEP_DISCARD: return take_piece(self, exchange, piece, piece_bytes);
     case EVD_STEP_ANSWER: return evd_http_exchange_is_answered(exchange) ? respond_or_buffer(exchange) : MHD_YES;
@@ -255,6 +281,12 @@ void evd_http_exchange_answer(struct evd_http_exchange *shown, const struct evd_
     assert(!evd_http_exchange_is_answered(exchange));
     shown->status = response->status;
     exchange->answer = *response;
+    evd_http_exchange_hand_back(exchange);
+}
+
+void evd_http_exchange_accept_body(struct evd_http_exchange *shown) {
+    struct evd_http_private *exchange = (struct evd_http_private *)shown;
+    assert(exchange->step == EVD_STEP_PRECHECK);
     evd_http_exchange_hand_back(exchange);
 }
 

@@ -67,12 +67,13 @@ struct evd_http_server {
 
 /* What the library's next call about an exchange is for. */
 enum evd_http_step {
-    EVD_STEP_HEAD,    /* the head is complete */
-    EVD_STEP_BODY,    /* a piece of the body, or its end */
-    EVD_STEP_DISCARD, /* the same, but the answer is known and the body unwanted */
-    EVD_STEP_ANSWER,  /* the application was asked */
-    EVD_STEP_BUFFER,  /* a stream is being buffered for HTTP/1.0 */
-    EVD_STEP_SENDING, /* the response is the library's */
+    EVD_STEP_HEAD,     /* the head is complete */
+    EVD_STEP_PRECHECK, /* the application is deciding whether it wants the body */
+    EVD_STEP_BODY,     /* a piece of the body, or its end */
+    EVD_STEP_DISCARD,  /* the same, but the answer is known and the body unwanted */
+    EVD_STEP_ANSWER,   /* the application was asked */
+    EVD_STEP_BUFFER,   /* a stream is being buffered for HTTP/1.0 */
+    EVD_STEP_SENDING,  /* the response is the library's */
 };
 
 /* Who has the exchange: the application (and the server's thread runs, or is suspended), or the server again. */

@@ -23,7 +23,7 @@ static bool comes_in_chunks(const struct evd_http_private *exchange) {
 
 static bool add_headers(struct MHD_Response *response, const struct evd_http_private *exchange) {
     const struct evd_http_response *answer = &exchange->answer;
-    bool close = answer->close || (answer->streamed && !comes_in_chunks(exchange)) ||
+    bool close = answer->close || (answer->streamed && answer->stream_bytes == 0 && !comes_in_chunks(exchange)) ||
                  atomic_load(&exchange->shown.server->quiesced);
     if (!add_header(response, "X-Request-Id", exchange->shown.request_id)) return false;
     if (close && !add_header(response, "Connection", EVD_TEXT("close"))) return false;
@@ -40,6 +40,9 @@ static struct MHD_Response *streamed_new(struct evd_http_private *exchange) {
     if (exchange->step == EVD_STEP_BUFFER)
         return MHD_create_response_from_callback(exchange->buffered.size_bytes, STREAM_BLOCK_BYTES,
                                                  evd_http_stream_read_buffered, exchange, NULL);
+    if (exchange->answer.stream_bytes > 0)
+        return MHD_create_response_from_callback(exchange->answer.stream_bytes, STREAM_BLOCK_BYTES,
+                                                 evd_http_stream_read, exchange, NULL);
     enum MHD_ResponseFlags flags = comes_in_chunks(exchange) ? MHD_RF_NONE : MHD_RF_HTTP_1_0_COMPATIBLE_STRICT;
     struct MHD_Response *response =
         MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, STREAM_BLOCK_BYTES, evd_http_stream_read, exchange, NULL);

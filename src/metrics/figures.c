@@ -48,6 +48,8 @@
     X(WAITED, "evidenced_store_waited_seconds_total", "Total time of round trips to a remote store.")                  \
     X(STEPS, "evidenced_operation_steps_total", "Committed operation steps.")                                          \
     X(STEP_PAUSES, "evidenced_operation_pauses_total", "Operation steps that had to be retried.")                      \
+    X(FILES_STORED, "evidenced_file_bytes_stored_total", "Bytes of reports and supplements written to the store.")     \
+    X(FILES_FREED, "evidenced_file_bytes_freed_total", "Bytes of deleted or abandoned files removed from the store.")  \
     X(LOG_DROPPED, "evidenced_log_lines_dropped_total", "Log lines dropped because the reader was too slow.")
 
 enum source {
@@ -114,6 +116,8 @@ static double read_runtime(struct evd_runtime *runtime, enum source source) {
     if (source == SOURCE_QUEUED) return (double)now.queued;
     if (source == SOURCE_RUNNING) return (double)now.running;
     if (source == SOURCE_PARKED) return (double)now.parked;
+    if (source == SOURCE_FILES_STORED) return (double)now.file_bytes_stored;
+    if (source == SOURCE_FILES_FREED) return (double)now.file_bytes_freed;
     return (double)(source == SOURCE_LANES ? now.lanes : now.in_flight);
 }
 
@@ -165,6 +169,8 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_RUNNING:
     case SOURCE_PARKED:
     case SOURCE_LANES:
+    case SOURCE_FILES_STORED:
+    case SOURCE_FILES_FREED:
     case SOURCE_ATTEMPTS: return read_runtime(atomic_load(&figures->runtime), source);
     case SOURCE_EXCHANGES:
     case SOURCE_CONNECTIONS:

@@ -201,6 +201,15 @@ static bool is_late(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock) >= call->deadline_ms;
 }
 
+static void count_file_bytes(const struct evd_call *call) {
+    for (size_t i = 0; i < call->writes->count; i++) {
+        const struct evd_write *write = &call->writes->items[i];
+        if (write->key.in != EVD_IN_FILE_CHUNK) continue;
+        call->runtime->file_bytes_stored += write->after.size_bytes;
+        call->runtime->file_bytes_freed += write->before.size_bytes;
+    }
+}
+
 /* Whoever asked is told by the deadline, whether the fate is known or not: others wait for the lane. */
 static enum evd_store_status commit(struct evd_call *call) {
     struct evd_txn *txn = call->reads->txn;
@@ -209,6 +218,7 @@ static enum evd_store_status commit(struct evd_call *call) {
          again++)
         result = evd_txn_commit_again(txn, call->deadline_ms);
     if (result.status == EVD_STORE_OK) EVD_CALL_CRASH_POINT(call, COMMIT_KNOWN);
+    if (result.status == EVD_STORE_OK) count_file_bytes(call);
     call->runtime->last_commit_ms[activity_bucket(call->ids.project)] =
         evd_clock_monotonic_ms(call->runtime->options.clock);
     return result.status;
@@ -317,7 +327,7 @@ static bool attempt(struct evd_call *call) {
     if (call->command->commit == EVD_COMMIT_READ) return show(call);
     call->outcome = refuse(call);
     if (call->outcome.code != EVD_OK) return call->command->keep != NULL && keep(call);
-    return take_effect(call);
+    return call->precheck_bytes == 0 && take_effect(call);
 }
 
 void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {

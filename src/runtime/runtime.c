@@ -411,6 +411,8 @@ void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures
     (void)pthread_mutex_unlock(&runtime->mutex);
     evd_lanes_figures(runtime->lanes, &ret_figures->lanes, &ret_figures->parked);
     ret_figures->in_flight = evd_inflight_count(runtime->in_flight);
+    ret_figures->file_bytes_stored = runtime->file_bytes_stored;
+    ret_figures->file_bytes_freed = runtime->file_bytes_freed;
 }
 
 static void stop_threads(struct evd_runtime *runtime) {

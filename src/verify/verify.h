@@ -31,6 +31,12 @@ struct evd_verification {
         int64_t counted_to;
         uint64_t remainder; /* their checksum, less that of the studies counted */
     } recount;
+    struct evd_verify_files {
+        evd_uuid content; /* being hashed */
+        struct evd_sha256_running digest;
+        int64_t hashed_bytes;
+        int64_t used_bytes, usage_version; /* the sum so far, and the version of the usage record when it began */
+    } files;
     struct evd_verification_summary sum;
     int64_t form_seq; /* versions of the form that comes next that were looked at */
     evd_uuid last_study;
@@ -59,6 +65,8 @@ extern const struct evd_verify_part evd_verify_review, evd_verify_merges, evd_ve
 extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, evd_verify_search, evd_verify_accounts;
 
 extern const struct evd_verify_part evd_verify_sweeps, evd_verify_inbox, evd_verify_intents, evd_verify_timers;
+
+extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

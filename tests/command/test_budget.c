@@ -25,7 +25,7 @@ static struct reply save_answers(unsigned who, unsigned id, const char *base, un
 
 /* Every command. */
 
-static const struct evd_command *pinned[200];
+static const struct evd_command *pinned[300];
 static size_t pinned_count;
 
 static void mark_pinned(const struct evd_command *command) {
@@ -498,6 +498,34 @@ static void pin_exports(void) {
              "get membership 1\nscan form 1\nget formVersion 1\nget stage 1\nget settingsVersion 1\n");
 }
 
+/* The bytes are stored first, so the pin is that of attaching them. Chunks are in test_files.c. */
+static void pin_files(void) {
+    house_close(&house);
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    struct evd_ids ids = {.project = house.project, .study = house.other_study};
+    (void)id_in(ask_ok(&house, &evd_command_upload_file, ids, person(1), command_id(21000), "%PDF-"), "id");
+    ids.study = house.study;
+    ids.file = id_in(pin(&evd_command_upload_file, ids, person(1), "%PDF-",
+                         "get membership 1\nget commandLedger 1\nget study 1\nget studyFile 1\nget fileContent 1\nget "
+                         "fileUsage 1\n" TWO_STAGES "get form 1\ninsert commandLedger 1\ninsert studyEvent 1\ninsert "
+                                                    "studyFile 1\nreplace study 1\nreplace fileContent 1\n"),
+                     "id");
+    pin_view(&evd_command_list_files, ids, person(1), "get membership 1\nget study 1\nscan studyFile 1\n");
+    pin_view(&evd_command_get_file, ids, person(1),
+             "get membership 1\nget studyFile 1\nget fileContent 1\nget fileChunk 1\n");
+    pin_view(&evd_command_get_file_storage, ids, person(1), "get membership 1\nget fileUsage 1\n");
+    static const char missing[] = "get membership 1\n" TWO_STAGES "get form 1\nscan study 2\n";
+    pin_view(&evd_command_list_missing_full_texts, ids, person(1), missing);
+    pin_view(&evd_command_export_missing_full_texts, ids, person(1), missing);
+    struct reply matched =
+        pin(&evd_command_match_files, ids, person(1), "{\"files\":[]}", "get membership 1\nscan study 2\n");
+    reply_done(&matched);
+    pin_view(&evd_command_delete_file, ids, person(1),
+             "get membership 1\nget commandLedger 1\nget studyFile 1\nget fileUsage 1\nget study 1\nget fileContent 1\n"
+             "insert commandLedger 1\nreplace study 1\nreplace fileContent 1\ndelete studyFile 1\n");
+}
+
 /* Pinned in test_import_budget.c. */
 static const struct evd_command *const elsewhere[] = {&evd_command_create_import,       &evd_command_undo_import,
                                                       &evd_command_list_operations,     &evd_command_get_operation,
@@ -586,6 +614,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     merging_run_all(&house, mark_pinned);
     reconciling_run_all(&house, mark_pinned);
     pin_deletions();
+    pin_files();
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(is_pinned(table[i]), "the budget of %s is nowhere", table[i]->name);
     house_close(&house);

@@ -260,6 +260,25 @@ static evd_uuid create(const struct evd_command *command, evd_uuid project, unsi
     return id;
 }
 
+/* The bytes are stored beforehand, because a failed upload keeps its chunks. */
+static void attach(void) {
+    struct evd_ids ids = {.project = house.project, .study = house.other_study};
+    house.before = NULL;
+    ask_for(&evd_command_upload_file, ids, house.admin, 910001, "%PDF-");
+    house.before = exhaust;
+    ids.study = house.study;
+    struct reply reply = ask_ok(&house, &evd_command_upload_file, ids, house.admin, command_id(910002), "%PDF-");
+    ids.file = imports_id(&reply, "id");
+    reply_done(&reply);
+    view(&evd_command_list_files, ids, house.admin);
+    view(&evd_command_get_file, ids, house.admin);
+    view(&evd_command_get_file_storage, ids, house.admin);
+    view(&evd_command_list_missing_full_texts, ids, house.admin);
+    view(&evd_command_export_missing_full_texts, ids, house.admin);
+    ask_for(&evd_command_match_files, ids, house.admin, 910003, "{\"files\":[{\"path\":\"a.pdf\"}]}");
+    ask_for(&evd_command_delete_file, ids, house.admin, 910004, NULL);
+}
+
 static void delete (void) {
     evd_uuid project = create(&evd_command_create_project, evd_uuid_nil(), 900001, "{\"name\":\"P\"}");
     struct evd_ids ids = {.project = project}, stage = ids, profile = ids, form = ids;
@@ -288,6 +307,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     extract();
     type();
     import();
+    attach();
     bulk_run_all(&house, NULL);
     publishing_run_all(&house, screening_run_all(&house, NULL), NULL);
     merging_run_all(&house, NULL);

@@ -27,7 +27,7 @@ test('without a token every operation is Unauthenticated, and so is one with a t
 
 test('that there is no token is seen before anything else of the request', async () => {
   for (const { method, path, operation } of commands.filter(one => one.operation.requestBody !== undefined)) {
-    const at = review.filled(path, ids), headers = { 'Content-Type': 'image/png' };
+    const at = review.filled(path, ids), headers = { 'Content-Type': 'multipart/form-data' };
     await review.admin.refused('Unauthenticated', method.toUpperCase(), at, { token: null, text: 'x', headers, key: null });
     assert.equal((await review.admin.refused('UnsupportedMediaType', method.toUpperCase(), at, { text: 'x', headers, key: null })).status, 415, operation.operationId);
   }
@@ -105,6 +105,8 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
+  [['admin', 'reviewer'], ['uploadFile', 'deleteFile']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listFiles', 'getFile', 'getFileStorage', 'matchFiles', 'listMissingFullTexts', 'exportMissingFullTexts']],
   [['admin'], ['listAuditLog', 'reopenProject', 'setEnrolment']],
   [['admin'], ['deleteProject', 'deleteStage', 'deleteProfile', 'deleteForm', 'discardAbandonedDraft']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getIntegrity']],

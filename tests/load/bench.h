@@ -34,6 +34,7 @@
 #include "evidenced/base/text.h"
 #include "evidenced/base/uuid.h"
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -361,6 +362,31 @@ void bench_export_scale(const struct bench_setting *setting);
 
 /** Create a project in which every study has a vote and a completed session. */
 void bench_review_finished(struct bench_process *process, unsigned studies, char ret_path[BENCH_PATH_BYTES]);
+
+/* Ten reviewers who save at a steady pace in one project of a new daemon, while other work is measured. */
+enum { BENCH_SAVERS = 10 };
+struct bench_savers {
+    struct bench_process *process;
+    struct bench_project project;
+    const char *studies[BENCH_SAVERS];
+    struct bench_author *authors;
+    struct bench_fleet *fleet;
+};
+
+struct bench_saves {
+    double p99_ms, slowest_ms, failed; /* p99_ms: the mean over all windows, so that a stall shows */
+};
+
+/** `name` is that of the daemon's directory. */
+struct bench_savers *bench_savers_new(const struct bench_setting *setting, const char *name);
+void bench_savers_free(struct bench_savers *savers);
+
+/** Saves run in windows until `is_done`, or for the configured rounds when that is NULL. */
+struct bench_saves bench_savers_run(const struct bench_setting *setting, const struct bench_savers *savers,
+                                    const atomic_bool *is_done);
+
+/** Measure the files rows, on a daemon of their own. */
+void bench_files(const struct bench_setting *setting);
 
 /** Measure the import-scale rows, on a daemon of their own. */
 void bench_import_scale(const struct bench_setting *setting);

@@ -296,6 +296,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_duplicates(setting);
     bench_streams(setting);
     bench_import_scale(setting);
+    bench_files(setting);
     bench_export_scale(setting);
     return true;
 }

@@ -85,6 +85,8 @@ static const struct target {
                {"import-scale", "time per row, relative to a tenth of the rows", RATIO, false, 1.3},
                {"import-scale-memory", "MiB", VALUE, false, 400},
                {"import-scale-save-p99", "relative to no import", RATIO, false, 2},
+               {"files-save-p99", "relative to no upload", RATIO, false, 3},
+               {"files-memory", "MiB", VALUE, false, 300},
                {"lock-repeat", "per second", VALUE, true, 500000},
                {"resident-idle", "MiB", VALUE, false, 40},
                {"memory-save-200", "KiB", VALUE, false, 256}};

@@ -143,6 +143,7 @@ struct asked *asked_new(struct house *house, const struct evd_command *command, 
     asked->call.may_create_projects = true;
     asked->call.body = evd_text_from(asked->body);
     asked->call.page.limit = EVD_LIMIT_PAGE_DEFAULT;
+    asked->call.file_limits = (struct evd_file_limits){EVD_LIMIT_FILE_BYTES, INT64_MAX};
     asked->call.deadline_ms = deadline_of(house);
     asked->call.done = done;
     asked->call.owner = asked;

@@ -8,6 +8,7 @@ import { browserChannel, claimTab, type Channel, type Locks, type Tab } from './
 import { randomUuid, storeOf, type TextStore } from './environment.js';
 import { Events } from './events.js';
 import { Exports } from './exports.js';
+import { Files } from './files.js';
 import { StudyLocks } from './locks.js';
 import { Notices } from './notices.js';
 import { Operations } from './operations.js';
@@ -43,6 +44,7 @@ export class Client {
   readonly studyLocks: StudyLocks;
   readonly operations: Operations;
   readonly exports: Exports;
+  readonly files: Files;
   readonly #options: ClientOptions;
   readonly #own: TextStore;
   readonly #local: TextStore;
@@ -66,6 +68,7 @@ export class Client {
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);
     this.operations = new Operations(this.wire, this.commands);
     this.exports = new Exports(this.wire);
+    this.files = new Files(this.wire, this.commands, this.reads);
   }
 
   /** This tab, with an id that no other tab has. */

@@ -34,7 +34,8 @@ options: {}
 smtp:
   secret: evidenced-smtp
 
-# The embedded store's volume. storageClass empty: the cluster's default.
+# The embedded store's volume, which also holds the full texts: up to the option project-files-max-mib (20 GiB) for each project.
+# storageClass empty: the cluster's default.
 storage:
   size: 20Gi
   storageClass: ""

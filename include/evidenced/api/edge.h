@@ -49,9 +49,10 @@ struct evd_edge_options {
     struct evd_operations *operations; /* NULL: nobody can wait for one, and Prefer is ignored */
     const char *temporary_directory;   /* borrowed, for exports */
     uint64_t free_bytes_floor;         /* what they leave free on its disk */
-    int64_t deadline_ms;               /* of a call, from its last byte on */
-    const char *version;               /* of the program */
-    const char *profile;               /* of its build */
+    int64_t max_file_bytes, max_project_file_bytes;
+    int64_t deadline_ms; /* of a call, from its last byte on */
+    const char *version; /* of the program */
+    const char *profile; /* of its build */
     unsigned store_format;
     size_t event_streams; /* open at once; needs `operations` */
     int64_t event_interval_ms;

@@ -97,6 +97,11 @@
 #define EVD_LIMIT_IMPORT_ARENA_BYTES (256 * EVD_MIB) /* of one step, which reads every study its rows match */
 #define EVD_LIMIT_DRIVEN_ARENA_BYTES (512 * EVD_MIB) /* kept between steps; an import needs about 300 bytes a row */
 
+/* Full texts. */
+#define EVD_LIMIT_STUDY_FILES      50
+#define EVD_LIMIT_FILE_BYTES       (1024 * EVD_MIB) /* the most that `file-max-mib` allows */
+#define EVD_LIMIT_FILE_CHUNK_BYTES (128 * EVD_KIB)  /* one commit: a larger one delays other commands */
+
 /* Instances that write to one store. */
 #define EVD_LIMIT_INSTANCES 256 /* those that died and are still waited for included */
 
@@ -116,6 +121,7 @@ _Static_assert(EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_SESSION_HEADS, "members ar
 _Static_assert(EVD_LIMIT_PINS * 32 < EVD_LIMIT_DOCUMENT_BYTES, "a pin map is one document");
 _Static_assert(EVD_LIMIT_STUDY_LABELS + 8 <= EVD_LIMIT_QUERY_PARAMETERS, "an import can name all its label columns");
 _Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest body fits the spool");
+_Static_assert(EVD_LIMIT_FILE_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest file fits the spool");
 _Static_assert(EVD_LIMIT_CAPACITY <= EVD_LIMIT_SUMMARY_MEMBERS, "a full form fits its summary");
 
 _Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_IMPORT_KEPT_BYTES, "the largest file can be kept");

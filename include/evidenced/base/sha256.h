@@ -35,4 +35,7 @@ struct evd_sha256 evd_sha256_so_far(const struct evd_sha256_running *running);
 
 bool evd_sha256_equal(const struct evd_sha256 *a, const struct evd_sha256 *b);
 
+/** In lower-case hexadecimal, in the arena. */
+struct evd_text evd_sha256_text(struct evd_sha256 digest, struct evd_arena *arena);
+
 #endif

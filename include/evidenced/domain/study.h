@@ -47,8 +47,8 @@ bool evd_study_counts_session(const struct evd_study *study, const struct evd_fo
 bool evd_study_covers(const struct evd_study *study, evd_uuid id);
 
 /**
- * Does the study hold a vote, external data, a lifecycle event or a correction? Sessions are not considered. Fields
- * that an import filled in, batches, skips, claims and a bulk update that was rolled back do not count.
+ * Does the study hold a vote, a file, external data, a lifecycle event or a correction? Sessions are not considered.
+ * Fields that an import filled in, batches, skips, claims and a bulk update that was rolled back do not count.
  */
 bool evd_study_is_touched(const struct evd_study *study);
 

@@ -58,6 +58,7 @@ struct evd_http_response {
     const char *content_type; /* NULL with an empty body */
     struct evd_text body;     /* in the exchange's arena or static */
     bool streamed;            /* the body is only the first piece, and is borrowed until `more` or `ended` */
+    uint64_t stream_bytes;    /* above 0: the size of the whole stream, sent as its Content-Length */
     bool close;               /* close the connection after it */
 };
 
@@ -73,6 +74,7 @@ struct evd_http_exchange {
     bool is_chunked;            /* the size of the body is not known in advance */
     bool body_is_mapped;        /* a shared file mapping: readers may evict its pages with MADV_DONTNEED */
     bool is_old;                /* HTTP/1.0 */
+    bool needs_precheck;        /* set by `head`: call `precheck` before the body is read */
     int64_t begun_us;           /* monotonic, when the head was complete */
     struct evd_text peer;       /* numeric address, or "unix" */
     uint32_t peer_uid;          /* AF_UNIX: SO_PEERCRED; else UINT32_MAX */
@@ -111,6 +113,9 @@ void evd_http_exchange_forget_body(struct evd_http_exchange *exchange);
  * on the wire (a header value with control characters or over the limit) is sent as an empty 500. */
 void evd_http_exchange_answer(struct evd_http_exchange *exchange, const struct evd_http_response *response);
 
+/** End a `precheck` without answering: the body is read. The exchange may be gone when this returns. */
+void evd_http_exchange_accept_body(struct evd_http_exchange *exchange);
+
 /** Give the next piece of a streamed body, exactly once for each `more`, from any thread, also from within it. The
  * bytes are borrowed until the next `more` or `ended`; an empty piece is fine. last: the body is whole with it. The
  * exchange may be gone when this returns. */
@@ -127,6 +132,8 @@ struct evd_http_application {
      * return true: the exchange ends with it. */
     bool (*head)(void *self, struct evd_http_exchange *exchange, size_t *ret_body_limit_bytes,
                  struct evd_http_response *ret_answer);
+    /* The exchange is the application's until it answers or accepts the body. Only after `needs_precheck`. */
+    void (*precheck)(void *self, struct evd_http_exchange *exchange);
     /* The body is complete; the exchange is the application's until it answers. */
     void (*whole)(void *self, struct evd_http_exchange *exchange);
     /* All pieces of a streamed body so far were taken by the kernel, and the next one is wanted: the application gives

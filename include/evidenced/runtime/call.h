@@ -23,7 +23,7 @@ struct evd_writes;
 /* clang-format off */
 #define EVD_PATH_IDS(X) \
     X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change) \
-    X(concern) X(invitation) X(pair)
+    X(concern) X(invitation) X(pair) X(file)
 /* clang-format on */
 
 struct evd_ids {
@@ -65,6 +65,20 @@ struct evd_conditions {
 struct evd_stream {
     void *carried;
     bool more; /* set by derive: run again */
+};
+
+struct evd_file_limits {
+    int64_t file_bytes, project_bytes;
+};
+
+/* The response of a view that `sends_file`. Texts are in the call's arena. */
+struct evd_download {
+    struct evd_text range, if_range; /* the request's headers; the rest is set by the first run */
+    struct evd_text name, etag;
+    const char *content_type;
+    int64_t size_bytes;        /* of the whole file */
+    int64_t first, sent_bytes; /* the part that is sent */
+    bool is_partial;
 };
 
 /* The point in history that a streamed view shows: see runtime/watermark.h. */
@@ -132,7 +146,10 @@ struct evd_call {
     struct evd_call_locking locking;
     struct evd_call_sign_in sign_in;
     struct evd_temporary_space temporary;
-    int64_t deadline_ms; /* monotonic */
+    struct evd_file_limits file_limits;
+    int64_t precheck_bytes;        /* above 0: a body of this size is yet to come, and the call ends before `derive` */
+    struct evd_download *download; /* of a view that `sends_file` */
+    int64_t deadline_ms;           /* monotonic */
     void (*done)(struct evd_call *call);
     void *owner;
 

@@ -39,7 +39,8 @@ enum evd_media {
     EVD_MEDIA_CSV,  /* text/csv, text/tab-separated-values, application/x-research-info-systems: as it came */
     EVD_MEDIA_TSV,
     EVD_MEDIA_RIS,
-    EVD_MEDIA_FILE /* any other file; its content shows the format */
+    EVD_MEDIA_FILE, /* any other file; its content shows the format */
+    EVD_MEDIA_PDF   /* declared as application/pdf, to a command that `stores_file` */
 };
 
 /* What a command may write: each is proved by the conformance check of test builds. */
@@ -50,6 +51,7 @@ enum evd_write_scope {
     EVD_WRITES_DRAFTS,      /* drafts, their copies and a session's head without a version; never a Study */
     EVD_WRITES_EXPOSURES,   /* exposures: decided on what never changes, each once by its key; never a Study */
     EVD_WRITES_OPERATION,   /* an operation, its batches and the studies they bring; a lane's Study if it has one */
+    EVD_WRITES_FILES,       /* files and their Study; it takes no lane, so that an upload delays no Save */
     EVD_WRITES_DEFINITIONS, /* what an administrator sets up */
     EVD_WRITES_LOCKS,       /* the home map, or a Study's lock token */
     EVD_WRITES_INSTANCES    /* what the fleet keeps of itself, and nothing else: the fleet cannot forbid it */
@@ -66,18 +68,20 @@ struct evd_command {
     enum evd_write_scope scope;
     const struct evd_parameter *const *query; /* EVD_QUERY(…); NULL: none */
     bool references;                          /* the body is a file of references (EVD_MEDIA_CSV, …) and not JSON */
-    bool conditional;                         /* takes If-Match or If-None-Match: its answer's ETag is call->etag */
-    bool streamed;                            /* a view answered in pieces: see struct evd_stream */
-    bool endless;                             /* a streamed view that runs at an interval until the client leaves */
-    bool uses_profile;                        /* needs call->name, call->email and call->sends_mail */
-    bool uses_sign_in;                        /* needs call->sign_in; NotFound while built-in sign-in is off */
-    bool anonymous;                           /* takes no token, and only requests from the console's own origin */
-    const char *content_type;                 /* of the answer; NULL: application/json */
-    const char *consistency;                  /* of a view that shows derived data: "projection" or "hint" */
-    bool immutable;                           /* a view whose answer never changes */
-    bool operator_may;  /* the control socket's operator may, in any project; anything else needs a membership */
-    bool when_archived; /* allowed in an archived project; operator_may implies it */
-    bool makes_project; /* its project is H(caller, command id); no membership yet */
+    bool stores_file;  /* with `references`: a file of any type, up to call->file_limits; see call->precheck_bytes */
+    bool sends_file;   /* with `streamed`: see struct evd_download */
+    bool conditional;  /* takes If-Match or If-None-Match: its answer's ETag is call->etag */
+    bool streamed;     /* a view answered in pieces: see struct evd_stream */
+    bool endless;      /* a streamed view that runs at an interval until the client leaves */
+    bool uses_profile; /* needs call->name, call->email and call->sends_mail */
+    bool uses_sign_in; /* needs call->sign_in; NotFound while built-in sign-in is off */
+    bool anonymous;    /* takes no token, and only requests from the console's own origin */
+    const char *content_type; /* of the answer; NULL: application/json */
+    const char *consistency;  /* of a view that shows derived data: "projection" or "hint" */
+    bool immutable;           /* a view whose answer never changes */
+    bool operator_may;        /* the control socket's operator may, in any project; anything else needs a membership */
+    bool when_archived;       /* allowed in an archived project; operator_may implies it */
+    bool makes_project;       /* its project is H(caller, command id); no membership yet */
     bool
         outside; /* a view of records outside projects: for everybody, so what it shows is the caller's own by itself */
     bool awaits_earlier_attempts; /* its answer holds for every later answer of the project; see takes_nothing_away */

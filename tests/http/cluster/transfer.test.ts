@@ -8,6 +8,7 @@ import { newKey } from '../support/caller.js';
 import { Daemon } from '../support/daemon.js';
 import { checked, ctl, dataOf, evidencectl, oneProjectIs } from '../support/integrity.js';
 import { leaseDatabase, runCommand } from '../support/mongodb.js';
+import { assertHolds, pdf, upload } from '../support/full_texts.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { stop, verified } from '../support/upgrade.js';
@@ -23,6 +24,8 @@ test('a killed move resumes and detects a changed copy; exports and receipts are
   context.after(() => source.done());
   const review = await Review.ready(source, 500), ada = await review.member('reviewer'), key = newKey();
   await review.worked(ada);
+  const report = pdf(3_000_000);
+  await body(upload(review, ada, review.studies[0]!, report));
   const complete = () => body(ada.post(`${review.session(review.studies[1])}/complete`, review.body({ randomised: false }), key));
   const exported = () => Promise.all([`forms/${review.form}/exports/answers.csv`, 'exports/references.ris', 'audit-log'].map(async name => {
     const { status, text } = await review.admin.get(`${review.path}/${name}`);
@@ -55,6 +58,7 @@ test('a killed move resumes and detects a changed copy; exports and receipts are
   context.after(() => target.done());
   for (const caller of [ada, review.admin]) caller.moveTo(target);
   assert.deepEqual([await complete(), await exported(), await verified(review)], [receipt, before, counts]);
+  await assertHolds({ daemon: target, admin: review.admin, path: review.path } as Review, review.studies[0]!, report);
   assert.deepEqual((await body(ada.get(`${review.path}/integrity`))).discontinuities, []);
   await review.addStudies([{ title: 'After the move' }]);
   assert.match(ctl(move), /already moved/);

@@ -1,0 +1,45 @@
+/*
+ * Which study a file belongs to. Pure.
+ *
+ * Each study is offered once, and the strongest evidence for each file decides:
+ *
+ *   1. Its path and the study's `pdfRelativePath` end alike, in all components of the shorter. More components win.
+ *   2. Its name has the study's DOI, PMID or OpenAlex id, or is its custom id, its id or the end of its DOI.
+ *   3. Its name begins with the study's custom id, as in `S12_Smith 2019.pdf`.
+ *   4. Its first pages have both the study's DOI and its title.
+ *   5. They have one of the two.
+ *
+ * When several studies have the strongest evidence, the file is ambiguous.
+ */
+#ifndef EVIDENCED_DOMAIN_FILE_MATCH_H
+#define EVIDENCED_DOMAIN_FILE_MATCH_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/records/dictionary.h"
+
+enum { EVD_FILE_CANDIDATES = 5 };
+
+struct evd_file_match {
+    struct evd_text path, doi, title; /* given; the last two may be empty */
+    enum evd_file_kind kind;          /* a report if matched by path, or else as its name suggests */
+    enum evd_file_match_basis basis;  /* none without a study */
+    evd_uuid studies[EVD_FILE_CANDIDATES];
+    size_t study_count; /* 1: a match. More: ambiguous, and these are the first */
+    size_t strength;
+    struct evd_text path_key, title_key;
+};
+
+struct evd_file_matcher {
+    struct evd_uuid_map clues;
+    bool has_titles;
+};
+
+/** Borrows the files, whose given members are set and whose others are zero. Allocates in the arena. */
+void evd_file_matcher_init(struct evd_file_matcher *matcher, struct evd_file_match *files, size_t count,
+                           struct evd_arena *arena);
+
+/** Updates the files that `study` matches. They go to `target`: the study itself, or the primary it was merged into. */
+void evd_file_matcher_offer(const struct evd_file_matcher *matcher, const struct evd_study *study, evd_uuid target,
+                            struct evd_arena *scratch);
+
+#endif

@@ -1,0 +1,14 @@
+/* Reading the bytes of a stored file, one piece for each run of a streamed view. */
+#ifndef EVIDENCED_WORKFLOW_FILE_H
+#define EVIDENCED_WORKFLOW_FILE_H
+
+#include "evidenced/runtime/reader.h"
+
+/**
+ * The bytes from `first` up to `end`, or as many of them as a few chunks hold, in the attempt's arena.
+ * Empty when a chunk is missing or has the wrong size, or `content` is NULL. Fetches.
+ */
+struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file_content *content, int64_t first,
+                                    int64_t end);
+
+#endif

@@ -1,0 +1,23 @@
+#include "evidenced/workflow/file.h"
+
+#include "evidenced/domain/file.h"
+
+enum { PIECE_CHUNKS = 4 };
+
+struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file_content *content, int64_t first,
+                                    int64_t end) {
+    if (content == NULL || content->chunk_bytes <= 0 || end > content->size_bytes || first >= end) return EVD_TEXT("");
+    const struct evd_file_chunk *chunks[PIECE_CHUNKS];
+    int64_t number = first / content->chunk_bytes, start = number * content->chunk_bytes, count = 0;
+    for (; count < PIECE_CHUNKS && start + count * content->chunk_bytes < end; count++)
+        EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(content->base.id, number + count), &chunks[count]);
+    evd_reader_fetch(call);
+    char *bytes = evd_arena_alloc(evd_call_arena(call), (size_t)(count * content->chunk_bytes));
+    for (int64_t i = 0; i < count; i++) {
+        size_t size_bytes = evd_file_chunk_bytes(content, number + i);
+        if (chunks[i] == NULL || chunks[i]->bytes.size_bytes != size_bytes) return EVD_TEXT("");
+        memcpy(bytes + i * content->chunk_bytes, chunks[i]->bytes.bytes, size_bytes);
+    }
+    if (end > start + count * content->chunk_bytes) end = start + count * content->chunk_bytes;
+    return (struct evd_text){bytes + (first - start), (size_t)(end - first)};
+}
