@@ -7,8 +7,9 @@ CONSOLE_TESTS = $(wildcard tests/console/*.test.ts)
 ESBUILD       = web/node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts
 
 CHECK_STAGES += console-types check-console
+CHECK_FULL_STAGES += check-console-full
 
-.PHONY: console console-if-possible console-types check-console
+.PHONY: console console-if-possible console-types check-console check-console-full
 
 ## make console         build the web console into web/dist
 console: $(CONSOLE)/index.html
@@ -37,7 +38,10 @@ console-types: client web/node_modules/.package-lock.json
 	@$(NODE_MODULES)/.bin/tsc -p $(CONSOLE_CHECK)
 
 ## make check-console   a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths
-check-console: console $(PROGRAMS) tests/console/node_modules/.package-lock.json $(NODE_MODULES)/.package-lock.json
+## make check-console-full   the longer browser stories
+check-console-full: CONSOLE_TESTS = $(wildcard tests/console/full/*.test.ts)
+check-console-full: CONSOLE_CHECK = $(BUILD)/console-full
+check-console check-console-full: console $(PROGRAMS) tests/console/node_modules/.package-lock.json $(NODE_MODULES)/.package-lock.json
 	@rm -rf $(CONSOLE_CHECK)/tests
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@ln -s $(abspath tests/console/node_modules tests/console/package.json) $(CONSOLE_CHECK)/tests

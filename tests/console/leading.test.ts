@@ -1,39 +1,13 @@
-// What a review lead does besides reviewing. Reviewers' ordinary work is prepared through the API.
+// What a review lead does besides reviewing. The longer stories are in full/.
 import assert from 'node:assert/strict';
-import { after, afterEach, before, test } from 'node:test';
-import type { Browser, Page } from 'playwright-core';
+import { test } from 'node:test';
 import { rayyanNames } from '../../web/src/leading/file-options.js';
 import { remedyOf } from '../../web/src/leading/refusals.js';
-import type { Caller } from '../http/support/caller.js';
-import { Daemon } from '../http/support/daemon.js';
 import { taskPath } from '../http/support/gold.js';
 import { Review } from '../http/support/review.js';
-import { body, Screening } from '../http/support/screening.js';
-import { attach, audit as auditPage, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from './browser.js';
-
-let daemon: Daemon, browser: Browser;
-
-before(async () => {
-  if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]);
-});
-after(() => Promise.all([browser?.close(), daemon?.done()]));
-afterEach(() => assert.deepEqual(faults.splice(0), []));
-
-const audit = (page: Page, name: string) => auditPage(page, `leading-${name}`);
-
-async function open(person: Caller, path: string): Promise<Page> {
-  const page = await newProfile(browser);
-  await page.goto(`${daemon.api}/app/#${path}?token=${person.token}`);
-  return page;
-}
-
-/** A failure shows what was on the screen. */
-function story(name: string, run: () => Promise<void>) {
-  test(name, { skip }, () => run().catch(async error => {
-    const screens = await Promise.all(browser.contexts().map(context => context.pages()[0]!.locator('body').innerText()));
-    assert.fail([error.stack, ...screens.map(text => text.replace(/\s+/g, ' '))].join('\n'));
-  }).finally(() => Promise.all(browser.contexts().map(context => context.close()))));
-}
+import { body } from '../http/support/screening.js';
+import { audit, click, sees, visit } from './browser.js';
+import { daemon, open, story } from './stories.js';
 
 test('a refusal leads to the first page that the user may open', () => {
   const pathFor = (refusal: Parameters<typeof remedyOf>[0], role: string) => remedyOf(refusal, (...roles) => roles.some(one => one === role))?.path;
@@ -47,153 +21,6 @@ test('the reviewers of a Rayyan export are found in RIS and CSV', () => {
   assert.deepEqual(rayyanNames('RAYYAN-INCLUSION: {"Ada"=>"Included", "Ben B"=>"Maybe"}\nRAYYAN-INCLUSION: {""Ada""=>""Excluded""}'), ['Ada', 'Ben B']);
 });
 
-story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns, and deletes it', async () => {
-  const { admin } = await Review.create(daemon);
-  const page = await open(admin, '/new');
-  await page.getByLabel('Title of the review').fill('Sleep');
-  await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('Two, by consensus').check();
-  await audit(page, 'set-up');
-  await click(page, 'Create project');
-  await sees(page, 'Screen studies');
-  const path = `/v1/projects/${/projects\/([\w-]+)/.exec(page.url())![1]}`, ben = crypto.randomUUID();
-  await body(admin.post(`${path}/members`, { investigatorId: ben, roles: ['reviewer'] }));
-
-  const record = (title: string, ada: string, other: string) => `TY  - JOUR\nTI  - ${title}\nDO  - 10.5555/${title}\nN1  - RAYYAN-INCLUSION: {"ada"=>"${ada}", "ben"=>"${other}"}\nER  - \n`;
-  const moveIn = async (stage: string) => {
-    await visit(page, 'Import');
-    await click(page, 'Move in');
-    await click(page.getByRole('listitem').filter({ hasText: stage }), 'Move in here');
-    await sees(page, `Move in: ${stage}`);
-  };
-  const finish = async () => {
-    await card(page, 'Finished').waitFor();
-    await click(page, 'Show the totals');
-    await click(page, 'Finish moving in');
-    await sees(page, 'This stage is open for work');
-  };
-  await moveIn('Title and abstract');
-  await attach(page, 'rayyan.ris', record('Naps', 'Included', 'Included') + record('Shifts', 'Included', 'Excluded') + record('Mice', 'Excluded', 'Excluded'));
-  await page.locator('[name="member:ada"]').selectOption(admin.id);
-  await click(page, 'Check the file');
-  await click(page, 'Import 3 records and continue');
-  await sees(page, 'Choose a member for each name');
-  await page.locator('[name="member:ben"]').selectOption(ben);
-  await click(page, 'Check the file');
-  await sees(page.getByRole('table'), 'Ada21');
-  await audit(page, 'move-in');
-  await click(page, 'Load the work on 3 studies');
-  await finish();
-  await click(page, 'Go to the conflicts');
-  await sees(page, 'Record our consensus');
-  await click(page, 'Agreement');
-  await sees(page, '66.7%');
-  await sees(page.getByRole('table'), '0.40');
-  await audit(page, 'agreement');
-
-  await moveIn('Full text');
-  await page.getByLabel('The work was done in').selectOption('Covidence');
-  await click(page, 'set its team size to one person');
-  await page.getByLabel('One person').check();
-  await click(page, 'Change the team size');
-  await sees(page, 'This is the team size now');
-  await page.goBack();
-  await page.getByLabel('The work was done in').selectOption('Covidence');
-  await attach(page, 'included.csv', 'Title,DOI,Covidence #\nNaps,10.5555/Naps,#1\n');
-  await page.getByLabel('the studies in this list').selectOption('include');
-  await page.getByLabel('Whose work is it?').selectOption(admin.id);
-  await click(page, 'Check the file');
-  await click(page, 'Load the work on 1 study');
-  await finish();
-
-  await visit(page, 'Import');
-  await attach(page, 'own.csv', 'What we read,Year\nWalking after hip surgery,2019\n');
-  await click(page, 'Check the file');
-  await page.locator('[name="column:What we read"]').selectOption('title');
-  await audit(page, 'columns');
-  await click(page, 'Check the file');
-  await click(page, 'Import 1 record');
-  await card(page, 'Finished').waitFor();
-  await visit(page, 'PRISMA');
-  await click(page, 'Steps done elsewhere');
-  await page.getByLabel('Number').fill('12');
-  await click(page, 'Add to the diagram');
-  await sees(page, 'before importing: 12');
-  await audit(page, 'steps');
-  const counts = async () => Object.fromEntries((await body(admin.get(`${path}/prisma`))).flow.counts.map(({ key, n }: any) => [key, n]));
-  const { database_results, duplicates, records_excluded, new_studies } = await counts();
-  assert.deepEqual([database_results, duplicates, records_excluded, new_studies], [16, 12, 1, 1]);
-  await click(page, 'Remove');
-  await sees(page, 'You have added no numbers');
-  assert.equal((await body(admin.get(`${path}/stages`))).items.length, 3);
-  await visit(page, 'Inbox');
-  await sees(page, 'Rayyan is imported: 3 new studies, 0 duplicates');
-  await audit(page, 'inbox');
-
-  await visit(page, 'Settings');
-  await page.getByLabel('Title of the review').fill('Rest');
-  await click(page, 'Rename');
-  await sees(page.getByRole('navigation'), 'Rest');
-  await click(page, 'Archive');
-  await page.getByLabel('title to confirm').fill('Rest');
-  await audit(page, 'settings');
-  await click(page, 'Delete the project');
-  await page.getByRole('heading', { name: 'Projects' }).waitFor();
-  await admin.refused('NotFound', 'GET', path);
-});
-
-story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a change request', async () => {
-  const review = await Review.create(daemon), { admin } = review, ben = await review.member('reviewer');
-  await review.addStudies(['Naps', `Naps again ${MARKUP}`, 'Shifts', 'Mice'].map(title => ({ title })));
-  const [naps, again, shifts] = review.studies as [string, string, string];
-  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-  for (const [study, vote] of [[naps, 'include'], [again, 'exclude'], [shifts, 'include']] as const) await body(screening.decide(ben, study, vote));
-  await body(admin.finish(`${review.path}/studies/${again}/merge`, { body: { into: naps } }));
-  const page = await open(admin, `/projects/${review.project}/conflicts`);
-  await sees(page, 'Merged with a duplicate that was excluded');
-
-  await visit(page, 'Stages');
-  await click(page, 'Add a stage');
-  await page.getByLabel('Name of the stage').fill('Full text');
-  await click(page, 'Add the stage');
-  await card(page, 'Full text').waitFor();
-  await visit(page, 'PRISMA');
-  await click(page, 'Retrieval');
-  await Promise.all([page.waitForResponse('**/retrieval'), page.getByRole('group', { name: 'Full text of Shifts' }).getByText('Not retrieved').click()]);
-  assert.equal((await body(admin.get(`${review.path}/studies/${shifts}`))).retrieval, 'notRetrieved');
-  await audit(page, 'retrieval');
-
-  await visit(page, 'Stages');
-  await click(card(page, 'Screening'), 'Settings and batches');
-  await page.getByLabel('Unfinished studies per reviewer').fill('5');
-  await click(page, 'Save the settings');
-  await sees(page, 'The settings are saved');
-  assert.equal((await body(admin.get(screening.path))).maxUnfinishedStudies, 5);
-  await page.getByLabel('Random studies').fill('1');
-  await click(page, 'Open a batch');
-  await sees(page, '1 study for all reviewers');
-  await audit(page, 'stage');
-  await click(page, 'Open all studies');
-  await sees(page, 'All studies are open');
-
-  await body(admin.finish(`${screening.path}/complete`, { body: { force: true } }));
-  const bens = await open(ben, `/projects/${review.project}/changes`);
-  await bens.getByRole('searchbox').fill('shifts');
-  await click(bens, 'Find');
-  await click(bens, 'Screening');
-  await bens.getByLabel('The change').selectOption({ label: 'Vote to exclude' });
-  await bens.getByLabel('Why is it needed?').fill('I misread it');
-  await click(bens, 'Send the request');
-  await sees(bens, '“I misread it”');
-  await visit(page, 'Inbox');
-  await click(page, 'Change requests');
-  await sees(page, 'Vote to exclude');
-  await audit(page, 'changes');
-  await click(page, 'Approve');
-  await sees(page, /^Approved$/);
-  assert.equal((await screening.read(admin, shifts)).outcome!.finalResult, 'Excluded');
-});
-
 story('a lead runs an extraction: what an export leaves out, an assignment, a query and a late correction', async () => {
   const review = await Review.create(daemon), { admin } = review, ben = await review.member('reviewer');
   await review.addForm({ target: 1 }, [{ id: 'size', label: 'Participants', kind: 'integer' }]);
@@ -202,7 +29,7 @@ story('a lead runs an extraction: what an export leaves out, an assignment, a qu
   const page = await open(admin, `/projects/${review.project}/exports`);
   await sees(page, '1 study awaiting comparison or approval');
   await sees(page, '1 study not fully extracted yet');
-  await audit(page, 'exports');
+  await audit(page, 'leading-exports');
   await click(page, 'Compare or approve them');
   await click(page, 'Assign');
   await click(page, 'Assign it');
@@ -222,7 +49,7 @@ story('a lead runs an extraction: what an export leaves out, an assignment, a qu
   await click(page, 'Answer');
   await page.getByLabel('Your reply').fill('One withdrew');
   await sees(page, 'Participants: 40');
-  await audit(page, 'queries');
+  await audit(page, 'leading-queries');
   await click(page, 'The answer stands');
   await sees(page, 'Reply: One withdrew');
   assert.equal((await body(admin.get(`${taskPath(review)}/gold`))).state, 'current');

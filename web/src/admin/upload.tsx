@@ -30,6 +30,11 @@ export type UploadProps = {
 const statusOf = ({ status, undoneBy }: OperationView) =>
   undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
 
+function nameOf({ source, undoes, kind, result }: OperationView): string {
+  if (undoes) return 'Undo';
+  return source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
+}
+
 export function Upload({ kind, send, applyLabel, Report, onChanged, beforeHistory, children }: UploadProps) {
   const { api } = useProject(),
     action = useAction();
@@ -114,7 +119,7 @@ export function Upload({ kind, send, applyLabel, Report, onChanged, beforeHistor
           {(item) => (
             <>
               <div class="grow">
-                <p>{item.source ?? (item.undoes ? 'Undo' : words(kind))}</p>
+                <p>{nameOf(item)}</p>
                 <small>{dateTime(item.requestedAt)}</small>
               </div>
               <Button action={action} kind="quiet" onClick={() => api.follow(item.id, setOperation)}>

@@ -82,6 +82,13 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   sameFieldTwice: {
     sentence: 'Two columns hold the same field. Under “Columns and reading options”, set one to “Ignore”.',
   },
+  unusableColumn: {
+    sentence: 'This cannot be read as decisions or answers. Check your choices, and the “Columns and reading options”.',
+  },
+  existingDecision: {
+    sentence:
+      'This reviewer has the opposite decision in another row or file. Correct the file, or undo the other one.',
+  },
   unmappedReviewer: { sentence: 'It is not clear whose work this is. Choose a member for each name in the file.' },
   unmatchedRow: { sentence: 'No study in the project matches this row.', remedies: [manage('Import it', 'import')] },
 };

@@ -1,5 +1,6 @@
 import { bodyOf, ok } from '../api';
 import { useProject } from '../context';
+import { withoutDryRuns } from '../leading/dry-runs';
 import { NoticeLine } from '../leading/notice-line';
 import { Button } from '../ui/controls';
 import type { Loading } from '../ui/hooks';
@@ -8,14 +9,23 @@ import { Badge, Card, Page, PagedList } from '../ui/layout';
 
 const POLL_MS = 30_000;
 
+function useNotices() {
+  const { api, hasRole } = useProject();
+  return async (query: { cursor?: string; limit: number; unread?: boolean }) => {
+    const page = await api.get('/inbox', {}, query);
+    return hasRole('admin') ? withoutDryRuns(api, page) : page;
+  };
+}
+
 /** Polled: over HTTP/1.1, an event stream in each of six tabs would use up the browser's connections and block autosaves. */
 export function useInbox(): Loading<{ unread: number }> {
-  const { api } = useProject();
-  return useRead(['inbox'], () => api.get('/inbox', {}, { limit: 1 }), { refetchInterval: POLL_MS });
+  const load = useNotices();
+  return useRead(['inbox'], () => load({ unread: true, limit: 25 }), { refetchInterval: POLL_MS });
 }
 
 export function InboxPage() {
   const inbox = useInbox();
+  const load = useNotices();
   const { api } = useProject(),
     { notices, reads } = api.client;
   const mail = useRead(['mail'], async () => ok(await reads.get('/v1/me/mail', {})).value);
@@ -48,7 +58,7 @@ export function InboxPage() {
       }
     >
       <Card>
-        <PagedList load={(page) => api.get('/inbox', {}, page)} version={inbox.value} empty="You have no notices.">
+        <PagedList load={load} version={inbox.value} empty="You have no notices.">
           {(notice) => (
             <>
               <NoticeLine notice={notice} />

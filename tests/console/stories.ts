@@ -1,0 +1,31 @@
+// One daemon and one browser for all the stories of a test file.
+import assert from 'node:assert/strict';
+import { after, afterEach, before, test } from 'node:test';
+import type { Browser, Page } from 'playwright-core';
+import type { Caller } from '../http/support/caller.js';
+import { Daemon } from '../http/support/daemon.js';
+import { faults, launch, newProfile, skip } from './browser.js';
+
+export let daemon: Daemon;
+let browser: Browser;
+
+before(async () => {
+  if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]);
+});
+after(() => Promise.all([browser?.close(), daemon?.done()]));
+afterEach(() => assert.deepEqual(faults.splice(0), []));
+
+/** A page below `/app/#`, signed in as `person`. */
+export async function open(person: Caller, path: string): Promise<Page> {
+  const page = await newProfile(browser);
+  await page.goto(`${daemon.api}/app/#${path}?token=${person.token}`);
+  return page;
+}
+
+/** A failure shows what was on the screen. */
+export function story(name: string, run: () => Promise<void>) {
+  test(name, { skip }, () => run().catch(async error => {
+    const screens = await Promise.all(browser.contexts().map(context => context.pages()[0]!.locator('body').innerText()));
+    assert.fail([error.stack, ...screens.map(text => text.replace(/\s+/g, ' '))].join('\n'));
+  }).finally(() => Promise.all(browser.contexts().map(context => context.close()))));
+}
