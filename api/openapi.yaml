@@ -107,7 +107,7 @@ tags:
   - name: Service
     description: Health probes and problem pages. No token is needed.
   - name: Adoption
-    description: Moving a review in progress from another tool. See docs/guide/adoption.md.
+    description: Moving a review in progress from another tool. See docs/api/adoption.md.
   - name: Bulk updates
     description: Changing many studies from a spreadsheet, all or nothing. See docs/guide/bulk-updates.md.
   - name: Claims

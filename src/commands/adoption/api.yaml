@@ -1,5 +1,5 @@
 tags:
-  Adoption: Moving a review in progress from another tool. See docs/guide/adoption.md.
+  Adoption: Moving a review in progress from another tool. See docs/api/adoption.md.
 
 operations:
   LoadExternalData:
