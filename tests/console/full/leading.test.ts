@@ -188,3 +188,11 @@ story('one person moves a spreadsheet of coded decisions into a stage that is in
   const results = await Promise.all(review.studies.map(async study => (await screening.read(ada, study)).outcome!.finalResult));
   assert.deepEqual(results, ['Included', 'Included', 'Excluded']);
 });
+
+story('a stage opens again when moving in is finished without a file', async () => {
+  const review = await Review.create(daemon);
+  await Screening.add(review, { agreement: { mode: 'single' } });
+  const page = await open(review.admin, `/projects/${review.project}/move-in`);
+  for (const button of ['Move in here', 'Show the totals', 'Finish moving in']) await click(page, button);
+  await sees(page, 'This stage is open for work');
+});

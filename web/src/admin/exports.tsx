@@ -27,7 +27,7 @@ function Downloads<Scope>({ rows, scope }: { rows: DownloadRow<Scope>[]; scope: 
 }
 
 export function ExportsPage() {
-  const { api } = useProject();
+  const { api, hasRole } = useProject();
   const forms = useRead(['forms'], () => api.all('/forms', {}));
   const [names, setNames] = useState(false);
   return (
@@ -40,6 +40,11 @@ export function ExportsPage() {
       }
     >
       <Card title="Project">
+        {hasRole('reviewer') && (
+          <small>
+            Because you also review, these files leave out others’ votes on studies that are still undecided.
+          </small>
+        )}
         <Downloads rows={PROJECT_DOWNLOADS} scope={{ api, names }} />
       </Card>
       <Loaded from={forms}>

@@ -74,7 +74,8 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   noConflict: { remedies: [CONFLICTS] },
   requiresItself: { sentence: 'A stage cannot take its studies from itself or from a later stage.' },
   noKnownColumn: {
-    sentence: 'No column was recognised. Under “Columns and reading options”, say what the columns hold.',
+    sentence:
+      'A column that is needed was not recognised. Under “Columns and reading options”, say what the columns hold.',
   },
   noTitleColumn: {
     sentence: 'No title column was recognised. Under “Columns and reading options”, say what this column holds.',

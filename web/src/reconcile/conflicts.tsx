@@ -12,7 +12,7 @@ import { Button, Field } from '../ui/controls';
 import { count, titleOf } from '../ui/format';
 import { useNavigate } from '../ui/hooks';
 import { useRead } from '../ui/query';
-import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
+import { Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { FormConsensus } from './form-consensus';
 import { candidateLabel } from './resolution';
 import { VoteConflicts } from './vote-conflicts';
