@@ -1,6 +1,7 @@
 #include "evidenced/domain/pool_history.h"
 
 #include "evidenced/domain/position.h"
+#include "evidenced/domain/study.h"
 #include "evidenced/records/list.h"
 
 #include <stdlib.h>
@@ -64,11 +65,13 @@ static void collect(struct replay *replay, const struct evd_pool_records *record
     for (size_t i = 0; i < records->event_count; i++) {
         const struct evd_study_event *event = records->events[i];
         int kind = event->kind.value;
+        const char *cause = evd_name_text(&evd_names_study_event_kind, event->kind).bytes;
         enum effect effect = kind == EVD_STUDY_MERGED || kind == EVD_STUDY_REMOVED ? UNLISTED : LISTED;
         if (kind == EVD_STUDY_SOUGHT || kind == EVD_STUDY_RETRIEVED || kind == EVD_STUDY_NOT_RETRIEVED)
             effect = RETRIEVAL;
+        if (event->changes_retrieval) add(replay, &event->base, RETRIEVAL, cause, event->other);
         if (kind == EVD_STUDY_ALIAS_ADDED && inherits_batch(records, event)) effect = OPENED;
-        add(replay, &event->base, effect, evd_name_text(&evd_names_study_event_kind, event->kind).bytes, event->other);
+        add(replay, &event->base, effect, cause, event->other);
     }
 }
 
@@ -108,8 +111,8 @@ static void apply(struct replay *replay, const struct fact *fact) {
         replay->is_batched = fact->effect != ALL_OPENED;
         if (fact->effect == OPENED) replay->study.opened_in = (struct evd_uuids){&replay->stage, 1};
     } else if (fact->effect == RETRIEVAL) {
-        const struct evd_study_event *event = fact->record;
-        replay->study.is_not_retrieved = event->kind.value == EVD_STUDY_NOT_RETRIEVED;
+        replay->study.is_not_retrieved =
+            evd_study_event_leaves_unretrieved(fact->record, replay->study.is_not_retrieved);
     } else {
         replay->study.is_gone = fact->effect == UNLISTED;
     }
@@ -124,7 +127,8 @@ static bool is_in_pool(const struct replay *replay, struct evd_arena *arena) {
 
 struct evd_pool_transition *evd_pool_history(const struct evd_pool_records *records, struct evd_arena *arena,
                                              size_t *ret_count) {
-    size_t total = 1 + records->settings_count + records->outcome_count + records->event_count + records->ledger_count;
+    size_t total =
+        1 + records->settings_count + records->outcome_count + 2 * records->event_count + records->ledger_count;
     struct replay replay = {
         .facts = EVD_NEW_ARRAY(arena, struct fact, total),
         .stage = records->stage,

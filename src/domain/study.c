@@ -62,3 +62,9 @@ bool evd_study_is_touched(const struct evd_study *study) {
            study->external_decisions.count + study->external_values.count > 0 ||
            (study->summary != NULL && study->summary->profiles.count > 0);
 }
+
+bool evd_study_event_leaves_unretrieved(const struct evd_study_event *event, bool was_unretrieved) {
+    if (event->changes_retrieval) return event->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED;
+    if (event->kind.value == EVD_STUDY_SOUGHT || event->kind.value == EVD_STUDY_RETRIEVED) return false;
+    return was_unretrieved || event->kind.value == EVD_STUDY_NOT_RETRIEVED;
+}

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/session.h"
+#include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -112,13 +113,11 @@ static bool is_not_retrieved_at(struct evd_call *call, const struct evd_study *s
     const struct evd_scan scan = {
         .index = EVD_INDEX_events_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
     const struct evd_study_event *const *events;
-    for (size_t left = evd_reader_scan_all(call, scan, &events); left > 0; left--) {
-        int kind = events[left - 1]->kind.value;
-        if (events[left - 1]->base.stamp <= stamp &&
-            (kind == EVD_STUDY_SOUGHT || kind == EVD_STUDY_RETRIEVED || kind == EVD_STUDY_NOT_RETRIEVED))
-            return kind == EVD_STUDY_NOT_RETRIEVED;
-    }
-    return false;
+    size_t count = evd_reader_scan_all(call, scan, &events);
+    bool is_marked = false;
+    for (size_t i = 0; i < count && events[i]->base.stamp <= stamp; i++)
+        is_marked = evd_study_event_leaves_unretrieved(events[i], is_marked);
+    return is_marked;
 }
 
 static bool is_in_workflow(const struct evd_workflow *workflow, evd_uuid profile) {

@@ -71,3 +71,17 @@ test('answers leave out a study that left the review, and review.zip keeps them 
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/settings`, { body: { baseVersion: version, requiresInclude: made.abstracts.profile } }));
   assert.equal(await titles(), '001122');
 });
+
+test('an earlier export knows the retrieval status that a merge or split gave', async () => {
+  const made = await Extraction.done(daemon, 2), { review } = made, [primary, duplicate] = review.studies as [string, string];
+  const titles = async (query = '') => (await cells(review, `forms/${review.form}/exports/answers.csv${query}`, 'study/title')).join('');
+  const cut = async () => `?asOf=${(await made.manifest()).cut!.asOf}`;
+  await made.markNotRetrieved(0);
+  await body(review.admin.finish(`${review.path}/studies/${duplicate}/merge`, { body: { into: primary } }));
+  const merged = await cut(), whileMerged = await titles();
+  assert.match(whileMerged, /^0+$/);
+  await body(review.admin.finish(`${review.path}/studies/${duplicate}/split`, { body: {} }));
+  const split = await cut();
+  await body(review.admin.post(`${review.path}/studies/${primary}/retrieval`, { status: 'retrieved', baseStatus: 'notRetrieved' }));
+  assert.deepEqual([await titles(merged), await titles(split), await titles()], [whileMerged, '11', '0011']);
+});

@@ -52,4 +52,7 @@ bool evd_study_covers(const struct evd_study *study, evd_uuid id);
  */
 bool evd_study_is_touched(const struct evd_study *study);
 
+/** Is the study marked as not retrieved after this event, given whether it was before? */
+bool evd_study_event_leaves_unretrieved(const struct evd_study_event *event, bool was_unretrieved);
+
 #endif

@@ -373,6 +373,8 @@ static void write_study(struct evd_call *call, const struct evd_study_update *up
         if (evd_stage_holds(rules, update->study, arena) && !evd_stage_holds(rules, update->before, arena))
             EVD_LIST_PUT(arena, event.entered, NULL, &rules->stage->base.id);
     }
+    event.changes_retrieval = update->study->retrieval.value != update->before->retrieval.value;
+    if (event.changes_retrieval) event.retrieval = update->study->retrieval;
     evd_study_event_write(call, update->study, event);
     update_listing(update->study, arena);
     evd_study_update_write(call, update);
