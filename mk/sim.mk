@@ -69,11 +69,21 @@ check-sim-workflow-more: $(SIM)
 CHAIN_OBJS := $(patsubst %.c,$(O)/%.o,$(sort $(wildcard tests/sim/chain/*.c)))
 CHAIN      := $(O)/tests/sim/chain/chain
 
-CHECK_STAGES += check-sim-chain
-.PHONY: check-sim-chain
+CHECK_STAGES      += check-sim-chain
+CHECK_FULL_STAGES += check-sim-chain-more check-sim-chain-embedded check-sim-chain-mongodb@test
+.PHONY: check-sim-chain check-sim-chain-more check-sim-chain-embedded check-sim-chain-mongodb
 
 check-sim-chain: $(CHAIN)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(CHAIN)
+
+check-sim-chain-more: $(CHAIN)
+	@EVIDENCED_TEST_STORE=simulated CHAIN_SEEDS=60 $(RUN) $(CHAIN)
+
+check-sim-chain-embedded: $(CHAIN)
+	@$(RUN) $(CHAIN)
+
+check-sim-chain-mongodb: $(CHAIN) mongodb-tool
+	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(RUN) $(CHAIN)
 
 check-sim-mutations: $(SIM) $(CHAIN)
 	@COMPILE='$(CC) -D_GNU_SOURCE -Iinclude -Isrc -include evidenced/base/banned.h' LINK='$(CC) $(ALL_LDFLAGS)' \

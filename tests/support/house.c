@@ -86,6 +86,12 @@ void house_restart(struct house *house) {
     start(house, evd_store_fixture_reopen(house->store, evd_catalogue_stored()), house->script != NULL);
 }
 
+void house_move(struct house *house, struct evd_store *store) {
+    evd_runtime_close(house->runtime);
+    evd_store_close(house->store);
+    start(house, store, house->script != NULL);
+}
+
 void house_close(struct house *house) {
     evd_runtime_close(house->runtime);
     if (!house->is_beside) evd_store_fixture_close(house->store);

@@ -64,6 +64,9 @@ void house_know(struct house *house, const struct house *other);
 /** Stop and start again on what the store holds. */
 void house_restart(struct house *house);
 
+/** Stop, close the store, and start again on this one, which it takes. */
+void house_move(struct house *house, struct evd_store *store);
+
 /** A person's or command's id, by number: the same number gives the same id. */
 evd_uuid person(unsigned number);
 evd_uuid command_id(unsigned number);

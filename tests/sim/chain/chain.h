@@ -14,16 +14,39 @@
 #include "evidenced/records/list.h"
 
 enum { ABSTRACTS, FULL_TEXT, EXTRACTION, STAGES, PROFILES = EXTRACTION };
-enum { MAX_STUDIES = 8, REVIEWERS = 3, ADMIN = 0 };
+enum { MAX_STUDIES = 8, MAX_VERSIONS = 32, MAX_CITATIONS = 32 };
+
+/* People. The administrator reviews too in a team of one or two. The observer is an administrator who only reads. */
+enum { ADMIN, RECONCILER, REVIEWERS = 3, MEMBERS, OBSERVER = MEMBERS };
 
 /* Bit i stands for chain.studies[i]. */
 typedef unsigned study_set;
 
+enum treatment { KEEP, NEEDS_UPDATING, NOT_COUNTED, TREATMENTS };
+
+/* What a published version does to the work on earlier ones. */
+struct policy {
+    enum treatment completed, incomplete;
+    bool overrides_earlier;
+};
+
 struct chain_stage {
     evd_uuid id, profile;
     bool is_batched, is_completed;
-    unsigned batches, published, counted_from;
-    enum { SINGLE, DUAL, TIE_BREAK, MODES } mode;
+    unsigned batches, published;
+    struct policy policies[MAX_VERSIONS + 1]; /* by version */
+    enum { SINGLE, DUAL, TIE_BREAK, MAJORITY, MODES } mode;
+    study_set stayed, counted; /* in the stage ever since its completion; in it after the last step */
+    unsigned notices;          /* about arrivals */
+    bool was_notified;         /* since its completion */
+};
+
+/* An export that a paper could cite. */
+struct citation {
+    const struct evd_command *command;
+    const char *parameter, *value; /* NULL: none */
+    evd_stamp cut;
+    struct streamed file;
 };
 
 struct chain {
@@ -36,9 +59,28 @@ struct chain {
     struct evd_ids ids; /* of the next request */
     struct chain_stage stages[STAGES];
     evd_uuid studies[MAX_STUDIES], external_stage;
-    study_set was_split; /* such a primary's gold may describe two papers, and is then not exported */
-    bool has_left[REVIEWERS + 1];
+    unsigned first_reviewer, team; /* who reviews: so many people from this one */
+    bool has_left[MEMBERS], is_archived;
+    evd_uuid imports[MAX_STUDIES];
+    study_set uncited, undone;           /* its import was undone; and that removed it */
+    evd_uuid spare_stage, spare_profile; /* unused; the stage binds the form and requires nothing */
+    unsigned target, cap, option;        /* of the form; each mapping replaces its only option by the next */
+    evd_uuid queries[MAX_STUDIES];       /* open */
+    study_set was_split;                 /* such a primary's gold may describe two papers, and is then not exported */
+    study_set has_old_option, has_accepted_query, has_newer_resolution; /* each since its gold was published */
+    struct citation citations[MAX_CITATIONS];
+    unsigned citation_count;
 };
+
+/* Is the person on the reviewing team now? */
+static inline bool chain_reviews(const struct chain *chain, unsigned who) {
+    return who >= chain->first_reviewer && who < chain->first_reviewer + chain->team && !chain->has_left[who];
+}
+
+/* The votes that `majority` needs. */
+static inline unsigned chain_panel(const struct chain *chain) {
+    return chain->team == REVIEWERS ? 3 : 2;
+}
 
 #define CHAIN_EXPECT(chain, condition, format, ...)                                                                    \
     ck_assert_msg(condition, "seed %u, step %u, after %s: " format, (chain)->seed, (chain)->step, (chain)->action,     \
@@ -49,6 +91,12 @@ void chain_select(struct chain *chain, unsigned stage, unsigned study);
 
 /** A call with the ids that the command's path names, not yet sent. body: taken, or NULL. */
 struct asked *chain_request(struct chain *chain, const struct evd_command *command, unsigned who, char *body);
+
+/** Add a query parameter: a flag ("true"), a choice or a text. value: borrowed. Returns `asked`. */
+struct asked *chain_with(struct chain *chain, struct asked *asked, const char *name, const char *value);
+
+/** All bytes of an export, to be freed. Takes `asked`. ret_cut may be NULL. */
+struct streamed chain_download(struct chain *chain, struct asked *asked, evd_stamp *ret_cut);
 
 /** Send it and finish the operation that it begins. True when both succeeded. The response is in chain->last. */
 bool chain_send(struct chain *chain, struct asked *asked);
@@ -67,26 +115,56 @@ unsigned chain_study_index(struct chain *chain, const char *id);
 
 const struct evd_study *chain_study(struct chain *chain, unsigned study);
 
-/* The oracle. It starts from stored votes, sessions and marks, and calls none of the product's rules. */
+/** The session that counts as this person's on the study, and its draft if that has content. Or NULL. */
+const struct evd_form_session *chain_session(struct chain *chain, const struct evd_study *study, unsigned who);
+const struct evd_session_draft *chain_draft(struct chain *chain, const struct evd_form_session *session);
+
+/* The oracle. It starts from stored votes, sessions, claims and marks, and calls none of the product's rules. */
 
 enum result { UNTOUCHED, PENDING, CONFLICT, INCLUDED, EXCLUDED, RESULTS };
 
 struct expected_stage {
     study_set counted, open; /* the position is open or notOpened; it is open */
-    study_set below_target;  /* whatever the position, as are the next two */
-    study_set has_slot;
+    study_set below_target;  /* whatever the position, as is the rest */
+    study_set has_slot, begun, done;
     study_set results[RESULTS];
+    study_set worked_on[MEMBERS], claimed[MEMBERS];
 };
 
 struct expected {
-    study_set present, merged, removed, not_retrieved, voted, gold, started, ready;
-    study_set unfinished[REVIEWERS + 1]; /* by reviewer */
+    study_set present, merged, removed, not_retrieved, voted, started, ready;
+    study_set in_form; /* counted in any stage of the form */
+    study_set gold, retracted, outdated, queried, open_query, open_task, blocking_task;
+    study_set unfinished[MEMBERS], incomplete[MEMBERS], drafted[MEMBERS], completed[MEMBERS];
+    study_set discounted[MEMBERS]; /* completed, but it no longer counts */
+    study_set awaited[MEMBERS];    /* meets its target when this person's session counts */
     struct expected_stage stages[STAGES];
 };
 
 struct expected chain_expected(struct chain *chain);
 
-/** Compare every reader with the oracle. */
+static inline study_set by_anybody(const study_set sets[static MEMBERS]) {
+    study_set any = 0;
+    for (unsigned who = 0; who < MEMBERS; who++)
+        any |= sets[who];
+    return any;
+}
+
+/** Compare every reader with the oracle. The exports and the flow are one part of that. */
 void chain_check_readers(struct chain *chain);
+void chain_check_reports(struct chain *chain, const struct expected *expected);
+
+/** Repeat a cited export, which must give the same bytes. */
+void chain_check_citation(struct chain *chain, const struct citation *citation);
+
+void expect_set(struct chain *chain, const char *reader, study_set found, study_set expected);
+void expect_count(struct chain *chain, const json_t *object, const char *member, study_set expected);
+
+static inline const char *string_in(const json_t *object, const char *member) {
+    return json_string_value(json_object_get(object, member));
+}
+
+/** The studies that a JSON list names. kind: only the items of that kind; NULL for all. */
+study_set studies_in(struct chain *chain, const json_t *items, const char *id_member, const char *kind);
 
 #endif

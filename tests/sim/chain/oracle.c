@@ -1,15 +1,31 @@
-/* Outcomes and positions as docs/guide/screening.md and stages.md define them. */
+/* Outcomes, positions and gold as docs/guide/screening.md, stages.md and reconciliation.md define them. */
 #include "chain.h"
 
 struct tally {
     size_t includes, excludes, adjudicated, merged;
 };
 
+/* The strictest policy since this version, back to the last one that overrides those before it. */
+static struct policy policy_for(const struct chain_stage *stage, int64_t version) {
+    struct policy strictest = {.completed = KEEP, .incomplete = KEEP};
+    for (unsigned later = stage->published; later > version; later--) {
+        const struct policy *policy = &stage->policies[later];
+        if (policy->completed > strictest.completed) strictest.completed = policy->completed;
+        if (policy->incomplete > strictest.incomplete) strictest.incomplete = policy->incomplete;
+        if (policy->overrides_earlier) break;
+    }
+    return strictest;
+}
+
+static bool counts(const struct chain_stage *stage, const struct evd_vote *vote) {
+    return policy_for(stage, vote->profile_seq).completed == KEEP;
+}
+
 static struct tally count_votes(const struct chain_stage *stage, const struct evd_profile_summary *entry) {
     struct tally tally = {0};
     for (size_t i = 0; i < entry->votes.count; i++) {
         const struct evd_vote *vote = &entry->votes.items[i];
-        if (vote->profile_seq < stage->counted_from) continue;
+        if (!counts(stage, vote)) continue;
         tally.includes += vote->verdict.value == EVD_VERDICT_INCLUDE;
         tally.excludes += vote->verdict.value == EVD_VERDICT_EXCLUDE;
         tally.adjudicated += evd_uuids_contain(entry->adjudicated_inputs, vote->decision);
@@ -19,26 +35,42 @@ static struct tally count_votes(const struct chain_stage *stage, const struct ev
     return tally;
 }
 
-static enum result result_of(const struct chain_stage *stage, const struct evd_profile_summary *entry,
-                             bool *ret_needs_vote) {
+static enum result result_of(const struct chain_stage *stage, const struct evd_profile_summary *entry, size_t panel,
+                             size_t *ret_missing_votes) {
     const struct tally tally = count_votes(stage, entry);
     const struct evd_vote *ruling = entry->adjudication;
     const struct evd_merge_conflict *merge = entry->merge_conflict;
     size_t votes = tally.includes + tally.excludes, needed = stage->mode == SINGLE ? 1 : 2;
+    if (stage->mode == MAJORITY) needed = panel;
     bool is_split = tally.includes > 0 && tally.excludes > 0;
     enum result ruled = ruling != NULL && ruling->verdict.value == EVD_VERDICT_INCLUDE ? INCLUDED : EXCLUDED;
-    *ret_needs_vote = false;
+    *ret_missing_votes = 0;
     if (ruling != NULL && tally.adjudicated == votes && votes == entry->adjudicated_inputs.count &&
         (merge == NULL || !evd_uuid_equal(merge->void_adjudication, ruling->decision)))
         return ruled;
-    *ret_needs_vote = votes < needed + (stage->mode == TIE_BREAK && is_split);
+    size_t wanted = needed + (stage->mode == TIE_BREAK && is_split);
+    if (votes < wanted) *ret_missing_votes = wanted - votes;
     if (merge != NULL && tally.merged == votes && votes == merge->inputs.count) return CONFLICT;
     if (votes < needed) return votes == 0 ? UNTOUCHED : PENDING;
-    if (stage->mode == TIE_BREAK ? tally.includes == tally.excludes : is_split) return CONFLICT;
+    if (stage->mode >= TIE_BREAK ? tally.includes == tally.excludes : is_split) return CONFLICT;
     enum result voted = tally.includes > tally.excludes ? INCLUDED : EXCLUDED;
-    bool was_overruled = ruling != NULL && ruling->origin.value == EVD_ADJUDICATION_OVERRULE &&
-                         ruling->profile_seq >= stage->counted_from;
+    bool was_overruled = ruling != NULL && ruling->origin.value == EVD_ADJUDICATION_OVERRULE && counts(stage, ruling);
     return was_overruled && voted != ruled ? CONFLICT : voted;
+}
+
+/* Returns their number. */
+static size_t add_claims(struct expected_stage *stage, evd_uuid scope, const struct evd_study *study, study_set bit) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    size_t count = 0;
+    for (size_t i = 0; i < summary->claims.count; i++)
+        for (unsigned who = 0; who < MEMBERS; who++) {
+            const struct evd_claim *claim = &summary->claims.items[i];
+            if (!evd_uuid_equal(claim->scope, scope) || !evd_uuid_equal(claim->reviewer, person(who))) continue;
+            stage->claimed[who] |= bit;
+            stage->begun |= bit;
+            count++;
+        }
+    return count;
 }
 
 static void add_screening(struct expected *expected, const struct chain *chain, const struct evd_study *study,
@@ -46,29 +78,81 @@ static void add_screening(struct expected *expected, const struct chain *chain, 
     for (unsigned at = 0; at < PROFILES; at++) {
         const struct evd_profile_summary *entry = evd_screening_find(study, chain->stages[at].profile);
         struct expected_stage *stage = &expected->stages[at];
-        bool needs_vote;
-        stage->results[result_of(&chain->stages[at], entry, &needs_vote)] |= bit;
-        if (needs_vote) stage->has_slot = stage->below_target |= bit;
+        size_t missing_votes, claims = add_claims(stage, chain->stages[at].profile, study, bit);
+        enum result result = result_of(&chain->stages[at], entry, chain_panel(chain), &missing_votes);
+        stage->results[result] |= bit;
+        if (result >= INCLUDED) stage->done |= bit;
+        if (missing_votes > 0) stage->below_target |= bit;
+        if (missing_votes > claims) stage->has_slot |= bit;
         if (entry->votes.count > 0) expected->voted |= bit;
+        if (entry->votes.count > 0) stage->begun |= bit;
+        for (unsigned who = 0; who < MEMBERS; who++) {
+            const struct evd_vote *vote = evd_screening_vote(entry, person(who));
+            if ((vote != NULL && counts(&chain->stages[at], vote)) ||
+                evd_uuids_contain(entry->adjudicators, person(who)))
+                stage->worked_on[who] |= bit;
+            /* A claim is dormant once others have excluded the study. */
+            if (result == EXCLUDED && (vote == NULL || vote->verdict.value != EVD_VERDICT_EXCLUDE))
+                stage->claimed[who] &= ~bit;
+        }
     }
 }
 
-/* The form's target is 1. */
-static void add_extraction(struct expected *expected, const struct chain *chain, const struct evd_study *study,
-                           study_set bit) {
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
-    const struct evd_form_summary *entry = evd_summary_find(summary, chain->ids.form);
-    for (size_t i = 0; entry != NULL && i < entry->members.count; i++) {
-        const struct evd_summary_member *member = &entry->members.items[i];
-        if (member->state.value == EVD_SESSION_WITHDRAWN) continue;
-        bool is_finished =
-            member->state.value == EVD_SESSION_COMPLETED && member->standing.value != EVD_STANDING_NEEDS_UPDATING;
+/* Returns the versions that count. */
+static struct evd_uuids add_sessions(struct expected *expected, struct chain *chain, const struct evd_study *study,
+                                     study_set bit) {
+    struct expected_stage *stage = &expected->stages[EXTRACTION];
+    struct evd_uuids candidates = {0};
+    size_t slots = add_claims(stage, chain->ids.form, study, bit);
+    for (unsigned who = chain->first_reviewer; who < chain->first_reviewer + chain->team; who++) {
+        const struct evd_form_session *session = chain_session(chain, study, who);
+        if (chain_draft(chain, session) != NULL) expected->drafted[who] |= bit;
+        if (session == NULL || evd_uuid_is_nil(session->current_version)) continue;
+        stage->worked_on[who] |= bit;
+        if (session->state.value == EVD_SESSION_WITHDRAWN) continue;
+        bool is_completed = session->state.value == EVD_SESSION_COMPLETED;
+        enum treatment treatment = policy_for(&chain->stages[EXTRACTION], session->pinned_form_version).completed;
+        slots++;
         expected->started |= bit;
-        if (is_finished) expected->ready |= bit;
-        for (unsigned who = 1; who <= REVIEWERS; who++)
-            if (!is_finished && evd_uuid_equal(member->reviewer, person(who))) expected->unfinished[who] |= bit;
+        (is_completed ? expected->completed : expected->incomplete)[who] |= bit;
+        if (!is_completed || treatment == NEEDS_UPDATING) expected->unfinished[who] |= bit;
+        if (is_completed && treatment != KEEP) expected->discounted[who] |= bit;
+        if (is_completed && treatment == KEEP)
+            EVD_LIST_PUT(&chain->arena, candidates, NULL, &session->current_version);
+        else
+            expected->awaited[who] |= bit;
     }
-    if (summary->tasks.count > 0 && !evd_uuid_is_nil(summary->tasks.items[0].gold)) expected->gold |= bit;
+    for (unsigned who = 0; who < MEMBERS && candidates.count + 1 < chain->target; who++)
+        expected->awaited[who] &= ~bit;
+    if (candidates.count >= chain->target)
+        expected->ready |= bit;
+    else if (slots < chain->cap)
+        stage->has_slot |= bit;
+    return candidates;
+}
+
+static void add_gold(struct expected *expected, struct chain *chain, const struct evd_study *study, study_set bit,
+                     struct evd_uuids candidates) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    const struct evd_gold_task task = summary->tasks.count == 0 ? ((struct evd_gold_task){0}) : summary->tasks.items[0];
+    if (!evd_uuid_is_nil(task.retraction)) expected->retracted |= bit;
+    if (evd_uuid_is_nil(task.gold)) {
+        expected->open_task |= bit & expected->ready;
+        if (candidates.count > 1 || !evd_uuid_is_nil(task.saved)) expected->blocking_task |= bit & expected->ready;
+        return;
+    }
+    const struct evd_gold_snapshot *gold = BEHIND_READ(&chain->house, gold_snapshot, task.gold, &chain->arena);
+    bool is_outdated = (chain->has_old_option & bit) != 0 || gold->inputs.count != candidates.count;
+    for (size_t i = 0; i < candidates.count; i++)
+        is_outdated |= !evd_uuids_contain(gold->inputs, candidates.items[i]);
+    expected->gold |= bit;
+    if (is_outdated)
+        expected->outdated |= bit;
+    else
+        expected->queried |= bit & (expected->open_query | chain->has_accepted_query);
+    study_set unsettled = bit & (expected->outdated | chain->has_accepted_query | chain->has_newer_resolution);
+    expected->open_task |= unsettled & expected->ready;
+    expected->blocking_task |= unsettled | (bit & expected->open_query);
 }
 
 struct expected chain_expected(struct chain *chain) {
@@ -76,6 +160,7 @@ struct expected chain_expected(struct chain *chain) {
     for (unsigned i = 0; i < chain->study_count; i++) {
         const struct evd_study *study = chain_study(chain, i);
         study_set bit = 1U << i;
+        if ((chain->undone & bit) != 0) continue;
         if (study->removed == NULL)
             expected.present |= bit;
         else if (evd_uuid_is_nil(study->removed->merged_into))
@@ -83,19 +168,22 @@ struct expected chain_expected(struct chain *chain) {
         else
             expected.merged |= bit;
         if (study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED) expected.not_retrieved |= bit;
+        if (!evd_uuid_is_nil(chain->queries[i])) expected.open_query |= bit;
         for (unsigned at = 0; at < STAGES; at++)
             if (!chain->stages[at].is_batched || evd_uuids_contain(study->open_in, chain->stages[at].id))
                 expected.stages[at].open |= bit;
         add_screening(&expected, chain, study, bit);
-        add_extraction(&expected, chain, study, bit);
+        add_gold(&expected, chain, study, bit, add_sessions(&expected, chain, study, bit));
     }
-    expected.stages[EXTRACTION].has_slot = ~expected.started;
     expected.stages[EXTRACTION].below_target = ~expected.ready;
+    expected.stages[EXTRACTION].done = expected.ready;
+    expected.stages[EXTRACTION].begun |= expected.started;
     study_set passed = expected.present;
     for (struct expected_stage *stage = expected.stages; stage < expected.stages + STAGES; stage++) {
         stage->counted = passed;
         stage->open &= passed;
         passed &= stage->results[INCLUDED] & ~expected.not_retrieved;
     }
+    expected.in_form = evd_uuid_is_nil(chain->spare_stage) ? expected.stages[EXTRACTION].counted : expected.present;
     return expected;
 }

@@ -2,7 +2,12 @@
 
 #include "../../support/publishing.h"
 
+#include "evidenced/domain/study.h"
+#include "evidenced/runtime/parameter.h"
+
 #include <stdlib.h>
+
+enum { MAX_PARAMETERS = 16 };
 
 void chain_select(struct chain *chain, unsigned stage, unsigned study) {
     chain->ids.stage = chain->stages[stage].id;
@@ -19,6 +24,35 @@ struct asked *chain_request(struct chain *chain, const struct evd_command *comma
     struct asked *asked = asked_new(&chain->house, command, ids, person(who), command_id(++chain->key), body);
     free(body);
     return asked;
+}
+
+struct asked *chain_with(struct chain *chain, struct asked *asked, const char *name, const char *value) {
+    struct evd_call *call = asked_call(asked);
+    struct evd_argument *arguments = EVD_NEW_ARRAY(&chain->arena, struct evd_argument, MAX_PARAMETERS);
+    struct evd_text *text = EVD_NEW(&chain->arena, struct evd_text);
+    size_t at = 0;
+    while (strcmp(call->command->query[at]->name, name) != 0)
+        at++;
+    const char *const *choices = call->command->query[at]->values;
+    size_t number = choices == NULL;
+    while (choices != NULL && strcmp(choices[number], value) != 0)
+        number++;
+    if (call->arguments != NULL) memcpy(arguments, call->arguments, MAX_PARAMETERS * sizeof *arguments);
+    *text = evd_text_from(value);
+    arguments[at] = (struct evd_argument){.texts = text, .count = 1, .number = number};
+    call->arguments = arguments;
+    return asked;
+}
+
+struct streamed chain_download(struct chain *chain, struct asked *asked, evd_stamp *ret_cut) {
+    struct streamed file = {0};
+    while (asked_piece(asked, &file)) {
+    }
+    CHAIN_EXPECT(chain, file.code == EVD_OK, "%s: %s", asked_call(asked)->command->name,
+                 evd_outcome_entry_of(file.code)->name);
+    if (ret_cut != NULL) *ret_cut = asked_call(asked)->cut.stamp;
+    asked_drop(asked);
+    return file;
 }
 
 bool chain_send(struct chain *chain, struct asked *asked) {
@@ -64,4 +98,15 @@ unsigned chain_study_index(struct chain *chain, const char *id) {
 
 const struct evd_study *chain_study(struct chain *chain, unsigned study) {
     return BEHIND_READ(&chain->house, study, chain->studies[study], &chain->arena);
+}
+
+const struct evd_form_session *chain_session(struct chain *chain, const struct evd_study *study, unsigned who) {
+    return BEHIND_READ(&chain->house, form_session, evd_study_session_id(study, chain->ids.form, person(who)),
+                       &chain->arena);
+}
+
+const struct evd_session_draft *chain_draft(struct chain *chain, const struct evd_form_session *session) {
+    if (session == NULL) return NULL;
+    const struct evd_session_draft *draft = BEHIND_READ(&chain->house, session_draft, session->base.id, &chain->arena);
+    return draft != NULL && draft->content != NULL && draft->content->answers.count > 0 ? draft : NULL;
 }

@@ -1,0 +1,32 @@
+/* What can happen to the review. */
+#ifndef EVIDENCED_TESTS_SIM_CHAIN_STEPS_H
+#define EVIDENCED_TESTS_SIM_CHAIN_STEPS_H
+
+#include "chain.h"
+
+#define ID(id) chain_json_id(chain, id)
+
+/* What a step acts on; chain->ids points at it. */
+struct target {
+    unsigned stage, study, who;
+};
+
+static inline unsigned below(struct chain *chain, unsigned bound) {
+    chain->random = chain->random * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
+    return (unsigned)(chain->random >> 33) % bound;
+}
+
+/* False: refused, or not applicable. */
+#define STEP(name, weight, first, last) bool step_##name(struct chain *chain, struct target at);
+#include "steps.def"
+#undef STEP
+
+/** The seed decides the team, the form's capacity and the agreement modes. */
+void chain_set_up(struct chain *chain);
+
+/** Vote, or correct the vote. */
+bool chain_decide(struct chain *chain, struct target at, const char *decision);
+
+void chain_archive(struct chain *chain, bool is_archived);
+
+#endif

@@ -1,0 +1,313 @@
+/* Steps of the administrator and the operator on definitions, stages, members and the whole project. */
+#include "steps.h"
+
+#include "../../support/store_fixture.h"
+
+#include "evidenced/commands/plans.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/runtime/watermark.h"
+#include "evidenced/store/embedded.h"
+
+#include <stdlib.h>
+
+enum { FIRST_STUDIES = 5 };
+
+static const char *definition(struct chain *chain, unsigned mode) {
+    static const char *const modes[MODES] = {"single", "dual", "tieBreak", "majority"};
+    const char *panel =
+        mode == MAJORITY ? evd_text_print(&chain->arena, ",\"reviewers\":%u", chain_panel(chain)).bytes : "";
+    return evd_text_print(&chain->arena,
+                          "{\"criteria\":\"Step %u\",\"agreement\":{\"mode\":\"%s\",\"consensus\":true%s}}",
+                          chain->step, modes[mode], panel)
+        .bytes;
+}
+
+static unsigned draw_mode(struct chain *chain) {
+    return chain->team == 1 ? SINGLE : below(chain, MODES);
+}
+
+#define QUESTIONS                                                                                                      \
+    "'questions':[{'id':'q','label':'Step "                                                                            \
+    "%u','kind':'choice','required':true,'options':[{'id':'o%u','label':'O'},{'id':'other','label':'Other'}]}]"
+
+/* Mostly a mild one, so that work survives. */
+static struct policy draw_policy(struct chain *chain) {
+    struct policy policy = {.completed = below(chain, 2) == 0 ? KEEP : below(chain, TREATMENTS)};
+    policy.incomplete = below(chain, 2) == 0 ? KEEP : NEEDS_UPDATING;
+    policy.overrides_earlier = below(chain, 3) == 0;
+    return policy;
+}
+
+static const char *policy_json(struct chain *chain, struct policy policy) {
+    static const char *const completed[TREATMENTS] = {"keepCounted", "needsUpdating", "notCounted"};
+    return evd_text_print(&chain->arena, "{\"completed\":\"%s\",\"incomplete\":\"%s\",\"overridesEarlier\":%s}",
+                          completed[policy.completed], policy.incomplete == KEEP ? "keep" : "needsUpdating",
+                          policy.overrides_earlier ? "true" : "false")
+        .bytes;
+}
+
+bool step_open_batch(struct chain *chain, struct target at) {
+    struct chain_stage *stage = &chain->stages[at.stage];
+    bool opens_all = stage->is_batched && below(chain, 2) == 0;
+    if (!chain_try(chain, &evd_command_open_batch, ADMIN,
+                   json_of("{'planVersion':%u,%s}", stage->batches, opens_all ? "'all':true" : "'count':2")))
+        return false;
+    stage->batches++;
+    stage->is_batched = !opens_all;
+    return true;
+}
+
+static long long head_version(struct chain *chain, const struct evd_command *get) {
+    return json_integer_value(json_object_get(chain_must(chain, get, ADMIN, NULL), "version"));
+}
+
+bool step_republish_profile(struct chain *chain, struct target at) {
+    struct chain_stage *stage = &chain->stages[at.stage];
+    unsigned mode = draw_mode(chain);
+    struct policy policy = draw_policy(chain);
+    if (stage->published == MAX_VERSIONS ||
+        !chain_try(chain, &evd_command_edit_profile, ADMIN,
+                   json_of("{'baseVersion':%lld,'definition':%s}", head_version(chain, &evd_command_get_profile),
+                           definition(chain, mode))) ||
+        !chain_try(chain, &evd_command_publish_profile, ADMIN,
+                   json_of("{'baseVersion':%lld,'policy':%s}", head_version(chain, &evd_command_get_profile),
+                           policy_json(chain, policy))))
+        return false;
+    stage->mode = mode;
+    stage->policies[++stage->published] = policy;
+    return true;
+}
+
+static bool publish_form(struct chain *chain, unsigned option, const char *mappings) {
+    struct chain_stage *stage = &chain->stages[EXTRACTION];
+    struct policy policy = draw_policy(chain);
+    if (stage->published == MAX_VERSIONS ||
+        !chain_try(chain, &evd_command_edit_form, ADMIN,
+                   json_of("{'baseVersion':%lld," QUESTIONS "}", head_version(chain, &evd_command_get_form),
+                           chain->step, option)) ||
+        !chain_try(chain, &evd_command_publish_form, ADMIN,
+                   json_of("{'baseVersion':%lld,'policy':%s,'optionMappings':[%s]}",
+                           head_version(chain, &evd_command_get_form), policy_json(chain, policy), mappings)))
+        return false;
+    stage->policies[++stage->published] = policy;
+    return true;
+}
+
+bool step_republish_form(struct chain *chain, struct target at) {
+    (void)at;
+    return publish_form(chain, chain->option, "");
+}
+
+bool step_map_option(struct chain *chain, struct target at) {
+    const char *mapping = evd_text_print(&chain->arena, "{\"questionId\":\"q\",\"from\":\"o%u\",\"to\":\"o%u\"}",
+                                         chain->option, chain->option + 1)
+                              .bytes;
+    (void)at;
+    if (!publish_form(chain, chain->option + 1, mapping)) return false;
+    chain->option++;
+    chain->has_old_option |= chain_expected(chain).gold;
+    return true;
+}
+
+bool step_revise_policy(struct chain *chain, struct target at) {
+    struct chain_stage *stage = &chain->stages[at.stage];
+    if (stage->published == 1) return false;
+    bool is_form = at.stage == EXTRACTION;
+    long long generation = is_form
+                               ? BEHIND_READ(&chain->house, form, chain->ids.form, &chain->arena)->policy_generation
+                               : BEHIND_READ(&chain->house, profile, stage->profile, &chain->arena)->policy_generation;
+    unsigned version = 2 + below(chain, stage->published - 1);
+    struct policy policy = draw_policy(chain);
+    if (!chain_try(chain, is_form ? &evd_command_revise_form_policy : &evd_command_revise_profile_policy, ADMIN,
+                   json_of("{'publishedVersion':%u,'baseGeneration':%lld,'policy':%s}", version, generation,
+                           policy_json(chain, policy))))
+        return false;
+    stage->policies[version] = policy;
+    return true;
+}
+
+bool step_complete_stage(struct chain *chain, struct target at) {
+    if (chain->stages[at.stage].is_completed) return false;
+    bool is_ready = json_is_true(json_object_get(chain_must(chain, &evd_command_get_readiness, ADMIN, NULL), "ready"));
+    bool completed = chain_try(chain, &evd_command_complete_stage, ADMIN, json_of("{}"));
+    CHAIN_EXPECT(chain, completed == is_ready, "readiness and completion of stage %u disagree", at.stage);
+    return chain->stages[at.stage].is_completed = completed;
+}
+
+bool step_reopen_stage(struct chain *chain, struct target at) {
+    if (!chain->stages[at.stage].is_completed) return false;
+    chain_must(chain, &evd_command_reopen_stage, ADMIN, json_of("{'reason':'More work'}"));
+    chain->stages[at.stage].is_completed = false;
+    return true;
+}
+
+static evd_uuid create_profile(struct chain *chain, unsigned number, unsigned mode) {
+    chain_must(chain, &evd_command_create_profile, ADMIN,
+               json_of("{'name':'P%u','definition':%s}", number, definition(chain, mode)));
+    chain->ids.profile = imports_id(&chain->last, "id");
+    chain_must(chain, &evd_command_publish_profile, ADMIN, json_of("{'baseVersion':1}"));
+    return chain->ids.profile;
+}
+
+/* While the spare stage exists, every study is in a stage of the form. */
+bool step_add_spare_stage(struct chain *chain, struct target at) {
+    (void)at;
+    if (!evd_uuid_is_nil(chain->spare_stage)) return false;
+    chain->spare_profile = create_profile(chain, STAGES, SINGLE);
+    chain_must(chain, &evd_command_create_stage, ADMIN, json_of("{'name':'Spare','formId':%s}", ID(chain->ids.form)));
+    chain->spare_stage = imports_id(&chain->last, "id");
+    return true;
+}
+
+bool step_delete_spare_stage(struct chain *chain, struct target at) {
+    (void)at;
+    if (evd_uuid_is_nil(chain->spare_stage)) return false;
+    chain->ids.stage = chain->spare_stage;
+    chain->ids.profile = chain->spare_profile;
+    chain_must(chain, &evd_command_delete_stage, ADMIN, NULL);
+    chain_must(chain, &evd_command_delete_profile, ADMIN, NULL);
+    chain->spare_stage = evd_uuid_nil();
+    return true;
+}
+
+bool step_try_to_break_chain(struct chain *chain, struct target at) {
+    if (at.stage == ABSTRACTS && !evd_uuid_is_nil(chain->external_stage)) return false;
+    CHAIN_EXPECT(chain,
+                 !chain_try(chain, &evd_command_delete_stage, ADMIN, NULL) &&
+                     !chain_try(chain, &evd_command_publish_stage_settings, ADMIN,
+                                json_of("{'baseVersion':1,'clear':['profileId']}")),
+                 "stage %u has left the chain", at.stage);
+    return true;
+}
+
+static void set_roles(struct chain *chain, unsigned who, const char *roles) {
+    chain_must(chain, &evd_command_set_member, ADMIN,
+               json_of("{'investigatorId':%s,'roles':[%s]}", ID(person(who)), roles));
+}
+
+bool step_leave(struct chain *chain, struct target at) {
+    if (at.who != chain->first_reviewer + chain->team - 1 || at.who == ADMIN || chain->has_left[at.who]) return false;
+    set_roles(chain, at.who, "");
+    return chain->has_left[at.who] = true;
+}
+
+/* Until the job has run, progress counts the studies instead of adding up the commands' changes. */
+bool step_fold_progress(struct chain *chain, struct target at) {
+    (void)at;
+    for (struct evd_job_run run = {.again = true}; run.again;) {
+        struct asked *asked =
+            asked_new(&chain->house, evd_job_fold_statistics.command, (struct evd_ids){.project = chain->ids.project},
+                      evd_uuid_nil(), evd_uuid_nil(), NULL);
+        run.again = false;
+        asked_call(asked)->request = &run;
+        asked_go(asked);
+        asked_await(asked);
+        ck_assert_int_eq(asked_call(asked)->outcome.code, EVD_OK);
+        asked_drop(asked);
+    }
+    return true;
+}
+
+bool step_cite_export(struct chain *chain, struct target at) {
+    static const struct citation exports[] = {
+        {.command = &evd_command_export_screening},
+        {.command = &evd_command_export_screening, .parameter = "formatVersion", .value = "1"},
+        {.command = &evd_command_export_decisions},
+        {.command = &evd_command_export_outcomes},
+        {.command = &evd_command_export_studies},
+        {.command = &evd_command_export_answers_csv},
+        {.command = &evd_command_export_answers_csv, .parameter = "formatVersion", .value = "1"},
+        {.command = &evd_command_export_answers_csv, .parameter = "gold", .value = "true"},
+        {.command = &evd_command_export_manifest},
+        {.command = &evd_command_export_manifest, .parameter = "gold", .value = "true"},
+    };
+    (void)at;
+    if (chain->citation_count == MAX_CITATIONS) return false;
+    struct citation *citation = &chain->citations[chain->citation_count++];
+    *citation = exports[below(chain, sizeof exports / sizeof *exports)];
+    struct asked *asked = chain_request(chain, citation->command, OBSERVER, NULL);
+    if (citation->parameter != NULL) asked = chain_with(chain, asked, citation->parameter, citation->value);
+    citation->file = chain_download(chain, asked, &citation->cut);
+    return true;
+}
+
+void chain_archive(struct chain *chain, bool is_archived) {
+    chain_must(chain, &evd_command_set_enrolment, ADMIN, json_of("{'enrolled':%s}", is_archived ? "false" : "true"));
+    chain->is_archived = is_archived;
+}
+
+bool step_archive_for_a_while(struct chain *chain, struct target at) {
+    chain_archive(chain, true);
+    CHAIN_EXPECT(chain, !chain_decide(chain, at, "include") && !step_remove_study(chain, at),
+                 "study %u changed in an archived project", at.study);
+    chain_check_readers(chain);
+    chain_archive(chain, false);
+    return true;
+}
+
+static bool is_on_embedded_store(void) {
+    const char *store = getenv("EVIDENCED_TEST_STORE");
+    return !evd_store_fixture_is_mongo() && (store == NULL || strcmp(store, "simulated") != 0);
+}
+
+/* Only the embedded store makes backups itself. On the others, this restarts the service. */
+bool step_restore_backup(struct chain *chain, struct target at) {
+    (void)at;
+    if (!is_on_embedded_store()) {
+        house_restart(&chain->house);
+        evd_watermark_load(chain->house.runtime);
+        return true;
+    }
+    const char *backup =
+        evd_text_print(&chain->arena, "%s/backup-%u-%u", evd_test_directory(), chain->seed, chain->step).bytes;
+    const struct evd_embedded_options options = {.directory =
+                                                     evd_text_print(&chain->arena, "%s-restored", backup).bytes,
+                                                 .catalogue = evd_catalogue_stored(),
+                                                 .clock = chain->house.time,
+                                                 .free_bytes_floor = 1};
+    char error[EVD_EMBEDDED_ERROR_BYTES] = "";
+    ck_assert_int_eq(evd_store_backup(chain->house.store, backup).status, EVD_STORE_OK);
+    struct evd_store *restored =
+        evd_embedded_restore(&options, backup, error) ? evd_embedded_open(&options, error) : NULL;
+    CHAIN_EXPECT(chain, restored != NULL && error[0] == '\0', "%s", error);
+    house_move(&chain->house, restored);
+    evd_watermark_load(chain->house.runtime);
+    return true;
+}
+
+static void set_up_team(struct chain *chain) {
+    static const unsigned teams[] = {REVIEWERS, REVIEWERS, 2, 1};
+    chain->team = teams[chain->seed % (sizeof teams / sizeof *teams)];
+    chain->first_reviewer = chain->team == REVIEWERS ? RECONCILER : ADMIN;
+    set_roles(chain, OBSERVER, "'admin'");
+    set_roles(chain, ADMIN, chain_reviews(chain, ADMIN) ? "'admin','reviewer'" : "'admin'");
+    for (unsigned who = RECONCILER; who < MEMBERS; who++)
+        if (chain_reviews(chain, who))
+            set_roles(chain, who, who == RECONCILER ? "'reviewer','reconciler'" : "'reviewer'");
+}
+
+void chain_set_up(struct chain *chain) {
+    struct chain_stage *stages = chain->stages;
+    chain_must(chain, &evd_command_create_project, ADMIN, json_of("{'name':'Chain'}"));
+    chain->house.project = chain->ids.project = imports_id(&chain->last, "id");
+    chain->house.admin = person(ADMIN);
+    set_up_team(chain);
+    chain->target = chain->team == 1 || chain->seed % 3 == 0 ? 1 : 2;
+    chain->cap = chain->target + below(chain, 2);
+    chain_must(chain, &evd_command_create_form, ADMIN,
+               json_of("{'name':'F','consensus':true,'capacity':{'target':%u,'cap':%u}," QUESTIONS "}", chain->target,
+                       chain->cap, 0U, 0U));
+    chain->ids.form = imports_id(&chain->last, "id");
+    for (unsigned at = 0; at < STAGES; at++) {
+        stages[at] = (struct chain_stage){.published = 1, .mode = draw_mode(chain)};
+        if (at < PROFILES) stages[at].profile = create_profile(chain, at, stages[at].mode);
+        chain_must(chain, &evd_command_create_stage, ADMIN,
+                   json_of("{'name':'S%u','%s':%s%s%s}", at, at < PROFILES ? "profileId" : "formId",
+                           ID(at < PROFILES ? stages[at].profile : chain->ids.form),
+                           at == 0 ? "" : ",'requiresInclude':", at == 0 ? "" : ID(stages[at - 1].profile)));
+        stages[at].id = imports_id(&chain->last, "id");
+    }
+    chain_must(chain, &evd_command_publish_form, ADMIN, json_of("{'baseVersion':2}"));
+    while (chain->study_count < FIRST_STUDIES)
+        (void)step_add_study(chain, (struct target){0});
+}
