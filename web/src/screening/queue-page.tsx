@@ -1,11 +1,11 @@
 // Screening one study after another.
-import type { Schemas } from '@evidenced/client';
+import type { QueuedVote, Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../context';
 import { LastVote, lastVotes } from '../review/last-vote';
 import { NothingLeft } from '../review/nothing-left';
 import { Button } from '../ui/controls';
-import { useRedraw, useWindowEvent } from '../ui/hooks';
+import { useRedraw, useWindowEvent, type Loading } from '../ui/hooks';
 import { Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { Desk } from './desk';
@@ -26,14 +26,29 @@ function useStudyQueue(stage: Schemas['StageView']): StudyQueue {
   return queue;
 }
 
-export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
-  const { api, link } = useProject();
-  const queue = useStudyQueue(stage);
-  const { current, end, steps } = queue;
-  const ids = { profile: stage.profileId! };
-  const profile = useRead(['profile', ids.profile], () => api.get('/profiles/{profile}', ids), {
+/** Read again at once when a vote is refused as outdated, or all that follow would be refused too. */
+function useProfile(id: string): Loading<Schemas['ProfileView']> {
+  const { api } = useProject();
+  const { votes } = api.client;
+  const profile = useRead(['profile', id], () => api.get('/profiles/{profile}', { profile: id }), {
     refetchInterval: REFRESH_MS,
   });
+  const isOutdated = (vote: QueuedVote) =>
+    vote.kind === 'decision' &&
+    vote.refusal?.outcome === 'StaleBase' &&
+    vote.body.profileVersion === profile.value?.publishedVersion;
+  useLayoutEffect(
+    () => votes.subscribe(() => votes.list(api.project).some(isOutdated) && void profile.reload()),
+    [profile.value],
+  );
+  return profile;
+}
+
+export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
+  const { link } = useProject();
+  const queue = useStudyQueue(stage);
+  const { current, end, steps } = queue;
+  const profile = useProfile(stage.profileId!);
   useLayoutEffect(() => {
     if (end?.claim) location.replace(link('extract', stage.id, end.claim.studyId));
   }, [end]);

@@ -100,7 +100,6 @@ export class StudyQueue {
   #send(study: QueuedStudy, choice: Step['choice'], vote: Pick<VoteInput, 'kind' | 'body'>): void {
     // A second key press can come before the page has been drawn again.
     if (study !== this.current) return;
-    if (study.unavailable) return this.pass();
     const input = { ...this.#path(study), title: study.record.title, ...vote } as VoteInput;
     const turn = study.turn.then(() => study.claim?.stop());
     this.steps.push({ study, choice, entered: vote.body, ...this.api.client.votes.add(input, turn) });
