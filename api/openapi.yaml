@@ -26450,15 +26450,12 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
+        - name: unsure
           in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+          description: Add a last column `unsure`, which is true for a Maybe.
           schema:
-            type: integer
-            minimum: 1
-            maximum: 2
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":

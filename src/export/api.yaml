@@ -5,6 +5,7 @@ queries:
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. The default is 2.
+  unsure: Add a last column `unsure`, which is true for a Maybe.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
 

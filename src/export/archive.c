@@ -153,7 +153,7 @@ static void add_file(const struct evd_call *call, struct evd_export_archive *arc
     archive->parts[archive->count] = (struct evd_export_part){.source = set->source,
                                                               .form = form,
                                                               .is_gold = (set->flags & GOLD) != 0,
-                                                              .is_format_1 = evd_export_is_format_1(call),
+                                                              .has_unsure = !evd_export_is_format_1(call),
                                                               .is_dormant = (set->flags & DORMANT) != 0};
     archive->files[archive->count++] =
         (struct evd_archive_file){.name = name, .data_class = evd_text_from(set->data_class)};

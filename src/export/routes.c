@@ -38,7 +38,7 @@ EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", referenc
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
-       CSV(STUDIES, &evd_parameter_names, &evd_parameter_format_version));
+       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure));
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES, &evd_parameter_format_version));
 EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES, &evd_parameter_format_version));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",

@@ -156,7 +156,7 @@ static void decisions_header(struct evd_study_export_page *page) {
     evd_export_reviewer_header(&page->writer, page->part);
     evd_sheet_header(&page->writer,
                      "decisionId,kind,decision,reason,reasonLabel,subReasons,notes,unblinded,adopted,decidedAt");
-    if (!page->part->is_format_1) evd_sheet_header(&page->writer, "unsure");
+    if (page->part->has_unsure) evd_sheet_header(&page->writer, "unsure");
 }
 
 static size_t decision_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
@@ -181,7 +181,7 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
             evd_sheet_text(writer, evd_text_from(decision->unblinded ? "true" : "false"));
             evd_sheet_text(writer, evd_text_from(evd_uuid_is_nil(decision->adopted_by) ? "false" : "true"));
             evd_sheet_time(writer, decision->decided_at);
-            if (!page->part->is_format_1) evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
+            if (page->part->has_unsure) evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
             evd_sheet_end_row(writer);
         }
     }

@@ -2,6 +2,7 @@
 
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
 
 const struct evd_parameter evd_parameter_format_version = {
     .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 2};
@@ -20,7 +21,7 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
         (struct evd_export_part){.source = source,
                                  .form = call->ids.form,
                                  .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
-                                 .is_format_1 = evd_export_is_format_1(call),
+                                 .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
                                  .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
                                  .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
     bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||

@@ -26,7 +26,7 @@ struct evd_export_source {
 struct evd_export_part {
     const struct evd_export_source *source;
     evd_uuid form;
-    bool is_gold, has_names, has_metadata, is_format_1;
+    bool is_gold, has_names, has_metadata, has_unsure;
     bool is_dormant; /* it holds the sessions on studies that are in no stage of the form, and no others */
     bool has_header;
     int64_t records;
@@ -46,7 +46,7 @@ struct evd_export_stream {
 };
 
 extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
-    evd_parameter_format_version;
+    evd_parameter_format_version, evd_parameter_unsure;
 
 /** Did the request ask for the rows and columns of format version 1? */
 bool evd_export_is_format_1(const struct evd_call *call);

@@ -59,8 +59,8 @@ test('a Maybe counts as an Include, and is marked wherever the vote is read', as
   assert.equal((await body(ada.get(`${review.path}/studies/${agreed}`))).screening[0].own.unsure, true);
   assert.deepEqual((await screening.conflicts())[0]!.votes!.map(({ unsure }) => unsure), [true, undefined]);
   const lastCells = async (query: string) => (await review.admin.get(`${review.path}/exports/decisions.csv?${query}`)).text.trim().split('\r\n').map(line => line.split(',').at(-1));
-  assert.deepEqual((await lastCells('')).sort(), ['false', 'false', 'true', 'true', 'unsure']);
-  assert.equal((await lastCells('formatVersion=1'))[0], 'decidedAt');
+  assert.deepEqual((await lastCells('unsure=true')).sort(), ['false', 'false', 'true', 'true', 'unsure']);
+  assert.equal((await lastCells(''))[0], 'decidedAt');
 });
 
 test('my votes and my counts follow corrections, withdrawals, ties, merges and removals', async () => {

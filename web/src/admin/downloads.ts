@@ -30,7 +30,12 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
   {
     title: 'Screening decisions',
     about: 'The votes, with their reasons.',
-    files: [{ name: 'decisions.csv', load: ({ api, names }) => api.file('/exports/decisions.csv', {}, { names }) }],
+    files: [
+      {
+        name: 'decisions.csv',
+        load: ({ api, names }) => api.file('/exports/decisions.csv', {}, { names, unsure: true }),
+      },
+    ],
   },
 ];
 
