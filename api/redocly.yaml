@@ -1,4 +1,4 @@
-# What `make api` holds the description to: everything redocly recommends as an error, and more. A rule that is off says
+# What `make lint-api` holds the description to: everything redocly recommends as an error, and more. A rule that is off says
 # why.
 extends:
   - recommended-strict

@@ -11,7 +11,7 @@ API_MADE      = $(BUILD)/api
 API_FILES     = openapi.yaml openapi-3.0.json problems
 REDOCLY       = REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true $(NODE_MODULES)/.bin/redocly
 
-.PHONY: api
+.PHONY: api lint-api
 
 $(DESCRIBE): $(O)/tools/describe.o $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
@@ -27,10 +27,13 @@ $(NODE_MODULES)/.package-lock.json: tests/http/package.json tests/http/package-l
 	@cd tests/http && { $(NPM_CI) || $(NPM_CI); }
 	@touch $@
 
-## make api             write api/openapi.yaml, its 3.0 copy and api/problems anew, lint them; fails if they were out of date
+## make api             write api/openapi.yaml, its 3.0 copy and api/problems; fails if they were out of date
 api: $(DESCRIBE) $(NODE_MODULES)/.package-lock.json
 	@rm -rf $(API_MADE) && mkdir -p $(API_MADE)
 	@$(DESCRIBE) >$(API_MADE)/tables.json
 	@$(NODE) api/generate.mjs $(API_MADE)/tables.json $(API_MADE) $(sort $(wildcard src/*/api.yaml src/*/*/api.yaml))
-	@$(REDOCLY) lint --config api/redocly.yaml $(API_MADE)/openapi.yaml $(API_MADE)/openapi-3.0.json
 	@api/update $(API_MADE) $(API_FILES)
+
+## make lint-api        check the description with redocly
+lint-api: $(NODE_MODULES)/.package-lock.json
+	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml api/openapi-3.0.json

@@ -4,7 +4,7 @@
 CLIENT      = $(BUILD)/http
 CLIENT_SRCS = $(filter-out tests/http/node_modules/%,$(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts))
 
-CHECK_STAGES += api check-client
+CHECK_STAGES += api lint-api check-client
 
 .PHONY: check-client
 
