@@ -134,6 +134,45 @@ const struct evd_ctl_verb evd_ctl_verb_export_series = {
     .run = series,
 };
 
+static enum evd_ctl_exit results(struct evd_ctl *ctl) {
+    return stream_table(ctl, EVD_CTL_PATH_RESULTS_CSV, EVD_CTL_PATH_RESULTS_XLSX);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_results = {
+    .name = "export results",
+    .operands = "",
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
+    .summary = "Export a form's gold as one flat table for analysis.",
+    .example = "evidencectl export results --form $FORM -o results.xlsx",
+    .run = results,
+};
+
+static enum evd_ctl_exit stream_figure(struct evd_ctl *ctl, enum evd_ctl_path what) {
+    return stream(ctl, what, "");
+}
+
+#define DRAWING (EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(AS_OF))
+#define ANALYSIS_VERB(id, word, path, how, options, text)                                                              \
+    static enum evd_ctl_exit id(struct evd_ctl *ctl) {                                                                 \
+        return how(ctl, EVD_CTL_PATH_##path);                                                                          \
+    }                                                                                                                  \
+    const struct evd_ctl_verb evd_ctl_verb_export_##id = {.name = "export " word,                                      \
+                                                          .operands = "",                                              \
+                                                          .takes = (options) | EVD_CTL_TAKES(FORM),                    \
+                                                          .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),       \
+                                                          .summary = (text),                                           \
+                                                          .run = (id)}
+
+ANALYSIS_VERB(codebook, "codebook", CODEBOOK, stream_csv, EXPORTING, "Export what each column of the results means.");
+ANALYSIS_VERB(effects, "effects", EFFECTS, stream_csv, EXPORTING, "Export each comparison's numbers, for metafor.");
+ANALYSIS_VERB(left_out, "left-out", LEFT_OUT, stream_csv, EXPORTING, "List what the analysis exports omit, and why.");
+ANALYSIS_VERB(bias_table, "bias", BIAS_TABLE, stream_csv, EXPORTING, "Export risk-of-bias judgements, for robvis.");
+ANALYSIS_VERB(traffic_light, "bias-lights", TRAFFIC_LIGHT, stream_figure, DRAWING,
+              "Draw the risk-of-bias traffic lights as SVG.");
+ANALYSIS_VERB(bias_summary, "bias-summary", BIAS_SUMMARY, stream_figure, DRAWING,
+              "Draw the risk-of-bias summary as SVG.");
+
 static enum evd_ctl_exit references(struct evd_ctl *ctl) {
     if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris"))
         return stream_table(ctl, EVD_CTL_PATH_REFERENCES_CSV, EVD_CTL_PATH_REFERENCES_XLSX);

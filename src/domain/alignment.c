@@ -71,7 +71,7 @@ static struct evd_text fold_ascii(struct evd_text name, struct evd_arena *arena)
     return (struct evd_text){folded, name.size_bytes};
 }
 
-static struct evd_text fold(struct evd_text name, struct evd_arena *arena) {
+struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena) {
     const utf8proc_option_t options = UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD;
     const uint8_t *bytes = (const uint8_t *)name.bytes;
     utf8proc_ssize_t count = utf8proc_decompose(bytes, (utf8proc_ssize_t)name.size_bytes, NULL, 0, options);
@@ -117,7 +117,8 @@ static void collect(struct aligner *aligner, struct side *side) {
                 .side = side,
                 .answer = answer,
                 .parent = owner,
-                .folded_name = (aligner->comparison->has_legacy_pairing ? fold_ascii : fold)(name, aligner->arena)};
+                .folded_name =
+                    (aligner->comparison->has_legacy_pairing ? fold_ascii : evd_name_folded)(name, aligner->arena)};
             evd_uuid_map_put(&side->instances, key_of(answer->path[answer->path_count - 1].element), instance);
             owner = instance;
         }

@@ -10,6 +10,9 @@
 
 #include "evidenced/domain/comparison.h"
 
+/** The name in NFC and case-folded, in the arena. */
+struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena);
+
 /** Order of answers: an instance sorts before everything below it. */
 int evd_answer_outermost_first(const void *a, const void *b);
 

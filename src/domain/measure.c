@@ -128,8 +128,10 @@ static enum evd_error_code error_of(const struct check *check, uint32_t at) {
     /* Questions with conditions may exclude one another. The export checks that only one is answered. */
     bool is_conditional = question->parent != NULL && question->parent->any_of.count > 0;
     if (!is_single(question) || (is_conditional && measure != EVD_MEASURE_BIAS_OVERALL)) return EVD_ERROR_CODE_COUNT;
-    if ((frame->unconditional & 1U << measure) != 0) return EVD_ERROR_MEASURE_REPEATED;
-    frame->unconditional |= 1U << measure;
+    /* An arm may both say whether it is a control and name its own. */
+    uint32_t bit = 1U << (measure == EVD_MEASURE_CONTROL && refers_to_arm ? EVD_END_OF_measure : measure);
+    if ((frame->unconditional & bit) != 0) return EVD_ERROR_MEASURE_REPEATED;
+    frame->unconditional |= bit;
     return EVD_ERROR_CODE_COUNT;
 }
 

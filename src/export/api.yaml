@@ -98,6 +98,59 @@ operations:
       The table of `series.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
       workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
     response: "(binary)"
+  ExportResultsCsv:
+    tag: Exports
+    summary: Export results as one flat table
+    description: |
+      The gold of the included studies: one row for each point of a series or innermost instance, with a unique study label
+      and the answers of the enclosing and referenced instances. Cells hold labels, not ids. `NotFound` if the form was not
+      published. See `docs/guide/results.md`.
+    response: "study,year,gold_state,arm,control,outcome,events,analysed\r\nAronson 1948,1948,current,BCG,false,Tuberculosis,4,123\r\n"
+  ExportResultsXlsx:
+    tag: Exports
+    summary: Export results as a workbook
+    description: |
+      The table of `results.csv` as XLSX. Text is stored as text and never runs as a formula. The response starts when the
+      workbook is complete. Limits: 128 MiB of text, and 32,767 characters in a cell.
+    response: "(binary)"
+  ExportCodebook:
+    tag: Exports
+    summary: Export the codebook of the results
+    description: |
+      One row for each column of `results.csv`, with its label, type, possible values and question.
+    response: "column,label,type,values,measures\r\nevents,Participants with the event,integer,,events\r\n"
+  ExportEffects:
+    tag: Exports
+    summary: Export the effect table
+    description: |
+      One row for each comparison, outcome and time in current gold, with the column names of metafor. `left-out.csv` names
+      what is missing, ambiguous or impossible. `NotFound` if no question `measures` events or a mean.
+    response: "study,outcome,treatment,control,ai,n1i,ci,n2i\r\nAronson 1948,Tuberculosis,BCG,Unvaccinated,4,123,11,139\r\n"
+  ExportLeftOut:
+    tag: Exports
+    summary: List what the exports for analysis leave out
+    description: |
+      One row for each study or result that the effect table or the risk-of-bias exports leave out, with the reason.
+    response: "study,outcome,arm,reason,explanation\r\nHart 1977,,,noGold,The study has no final answers yet.\r\n"
+  ExportBiasTable:
+    tag: Exports
+    summary: Export risk-of-bias judgements
+    description: |
+      Current gold as robvis reads it: `Study`, a column for each domain, and `Overall` if the form has it. `NotFound` if no
+      question `measures` a judgement.
+    response: "Study,Randomisation,Missing outcome data,Overall\r\nAronson 1948,Low,Some concerns,Some concerns\r\n"
+  ExportTrafficLight:
+    tag: Exports
+    summary: Draw the risk-of-bias traffic lights
+    description: |
+      The rows of `risk-of-bias.csv` as an SVG figure that also reads in greyscale. The limit is 50,000 judgements.
+    response: "<svg xmlns=\"http://www.w3.org/2000/svg\"></svg>"
+  ExportBiasSummary:
+    tag: Exports
+    summary: Draw the risk-of-bias summary
+    description: |
+      The unweighted share of each judgement in each domain, as an SVG figure. The limit is 50,000 judgements.
+    response: "<svg xmlns=\"http://www.w3.org/2000/svg\"></svg>"
   ExportReferencesXlsx:
     tag: Exports
     summary: Export references as a workbook

@@ -59,6 +59,7 @@ struct evd_export_page {
     bool whole; /* all that is to be exported of the heads is among the entries */
     bool ends;  /* there are no heads behind them */
     bool corrupt;
+    struct evd_results_page *results; /* of an export for analysis */
 };
 
 /* A session is written an item at a time: a row, an answer, a point. Items that are records count, else sessions do. */
@@ -75,6 +76,9 @@ extern const struct evd_export_format evd_export_csv, evd_export_long, evd_expor
 
 /** Read the next page. The number of store calls does not depend on the number of answers. */
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream);
+
+/** Read the page's entries, of which the ids are set. It may shorten the page. */
+void evd_export_read_entries(struct evd_call *call, const struct evd_export *export);
 
 /** NotFound, StoreCorrupt, or what else keeps it from going on; else the page's answers are arranged. */
 struct evd_outcome evd_export_refuse(struct evd_call *call, struct evd_export_stream *stream);

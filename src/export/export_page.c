@@ -171,12 +171,8 @@ static void want_revisions(struct evd_call *call, struct evd_export_page *page) 
     }
 }
 
-static void read_sessions(struct evd_call *call, const struct evd_export *export) {
+void evd_export_read_entries(struct evd_call *call, const struct evd_export *export) {
     struct evd_export_page *page = call->state;
-    if (evd_uuid_is_nil(export->open.version))
-        scan_heads(call, export, page);
-    else
-        reopen(call, export, page);
     for (size_t i = 0; i < page->count; i++) {
         if (!export->part->is_gold)
             EVD_WANT(call, FORM_SESSION_VERSION, page->entries[i].version_id, &page->entries[i].version);
@@ -194,6 +190,14 @@ static void read_sessions(struct evd_call *call, const struct evd_export *export
     want_revisions(call, page);
     evd_reader_fetch(call);
     if (export->part->gold != NULL && !page->corrupt) evd_export_read_gold_states(call, export->part, page);
+}
+
+static void read_sessions(struct evd_call *call, const struct evd_export *export) {
+    if (evd_uuid_is_nil(export->open.version))
+        scan_heads(call, export, call->state);
+    else
+        reopen(call, export, call->state);
+    evd_export_read_entries(call, export);
 }
 
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream) {

@@ -1,5 +1,5 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
-#include "export/export.h"
+#include "export/results.h"
 
 #define EXPORT(id, name, path, source, ...)                                                                            \
     static void id##_read(struct evd_call *call) {                                                                     \
@@ -21,6 +21,7 @@
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
 #define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
+#define SVG(...)   .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(__VA_ARGS__)
 
 EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS));
 EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS));
@@ -31,6 +32,15 @@ EXPORT(series_csv, "ExportSeriesCsv", FORM("series.csv"), series, CSV(SESSIONS))
 EXPORT(series_xlsx, "ExportSeriesXlsx", FORM("series.xlsx"), series, XLSX(SESSIONS));
 EXPORT(manifest, "ExportManifest", FORM("manifest.json"), form_manifest, .query = EVD_QUERY(TEXT, SESSIONS),
        .answer = &evd_type_export_manifest);
+EXPORT(results_csv, "ExportResultsCsv", FORM("results.csv"), results, CSV(&evd_parameter_as_of));
+EXPORT(results_xlsx, "ExportResultsXlsx", FORM("results.xlsx"), results, XLSX(&evd_parameter_as_of));
+EXPORT(codebook, "ExportCodebook", FORM("results-codebook.csv"), codebook, CSV(&evd_parameter_as_of));
+EXPORT(effects, "ExportEffects", FORM("effects.csv"), effects, CSV(&evd_parameter_as_of));
+EXPORT(left_out, "ExportLeftOut", FORM("left-out.csv"), left_out, CSV(&evd_parameter_as_of));
+EXPORT(bias_table, "ExportBiasTable", FORM("risk-of-bias.csv"), bias_table, CSV(&evd_parameter_as_of));
+EXPORT(traffic_light, "ExportTrafficLight", FORM("risk-of-bias-traffic-light.svg"), traffic_light,
+       SVG(&evd_parameter_as_of));
+EXPORT(bias_summary, "ExportBiasSummary", FORM("risk-of-bias-summary.svg"), bias_summary, SVG(&evd_parameter_as_of));
 EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(&evd_parameter_as_of));
 EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(&evd_parameter_as_of));
 EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris,

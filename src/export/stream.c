@@ -17,13 +17,13 @@ static void release_arena(void *arena) {
 
 static struct evd_export_stream *stream_new(struct evd_call *call, const struct evd_export_source *source) {
     struct evd_export_stream *stream = EVD_NEW(call->arena, struct evd_export_stream);
-    stream->part =
-        (struct evd_export_part){.source = source,
-                                 .form = call->ids.form,
-                                 .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
-                                 .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
-                                 .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
-                                 .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
+    stream->part = (struct evd_export_part){
+        .source = source,
+        .form = call->ids.form,
+        .is_gold = source->results != NULL || evd_call_argument(call, &evd_parameter_gold).number != 0,
+        .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
+        .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
+        .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
     bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||
                           source == &evd_source_screening || source == &evd_source_archive;
     stream->search.covers_stages = uses_positions && !evd_export_is_format_1(call);

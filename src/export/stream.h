@@ -18,8 +18,9 @@ struct evd_export_source {
     struct evd_outcome (*refuse)(struct evd_call *call, struct evd_export_stream *stream); /* may be NULL */
     /* Appends the page to `out`. Returns whether there is another. */
     bool (*write)(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out);
-    const struct evd_export_format *format; /* for sessions */
-    const struct evd_study_table *table;    /* for studies */
+    const struct evd_export_format *format;  /* for sessions */
+    const struct evd_study_table *table;     /* for studies */
+    const struct evd_result_format *results; /* for analysis; always of gold */
 };
 
 /* The file being written. */
@@ -34,6 +35,7 @@ struct evd_export_part {
     struct evd_study_cursor after;
     struct evd_export *sessions;
     struct evd_export_files *files;
+    struct evd_results *results; /* once the columns are read */
 };
 
 /* Lives in the call's arena. */

@@ -117,6 +117,7 @@ const rights: [Role[], string[]][] = [
     'listDraftCopies', 'getDraftCopy', 'adoptDraftCopy', 'discardDraftCopy',
   ]],
   [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
+  [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportTrafficLight', 'exportBiasSummary']],
   [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],
   [['admin'], [

@@ -4,7 +4,10 @@ import { LeftOut } from '../leading/left-out';
 import { Choice, Download } from '../ui/controls';
 import { Card, Loaded, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
-import { FORM_DOWNLOADS, PROJECT_DOWNLOADS, type DownloadRow } from './downloads';
+import { BiasFigures } from './bias-figures';
+import { FORM_DOWNLOADS, PROJECT_DOWNLOADS, type DownloadRow, type FormScope } from './downloads';
+import { Omissions } from './omissions';
+import { hasEffects, hasJudgements, resultDownloads } from './results-downloads';
 
 function Downloads<Scope>({ rows, scope }: { rows: DownloadRow<Scope>[]; scope: Scope }) {
   return (
@@ -23,6 +26,22 @@ function Downloads<Scope>({ rows, scope }: { rows: DownloadRow<Scope>[]; scope: 
         </li>
       ))}
     </ul>
+  );
+}
+
+function FormExports({ scope, version }: { scope: FormScope; version: number }) {
+  const { api, form } = scope;
+  const published = useRead(['questions', form, version], () => api.questions(form, version));
+  return (
+    <Loaded from={published}>
+      {(questions) => (
+        <>
+          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} />
+          {(hasEffects(questions) || hasJudgements(questions)) && <Omissions form={form} />}
+          {hasJudgements(questions) && <BiasFigures form={form} />}
+        </>
+      )}
+    </Loaded>
   );
 }
 
@@ -52,7 +71,7 @@ export function ExportsPage() {
           items.map(({ id, name, publishedVersion }) => (
             <Card key={id} title={name}>
               {publishedVersion && <LeftOut form={id} />}
-              <Downloads rows={FORM_DOWNLOADS} scope={{ api, names, form: id }} />
+              <FormExports scope={{ api, names, form: id }} version={publishedVersion ?? 0} />
             </Card>
           ))
         }

@@ -1,0 +1,68 @@
+#include "export/study_labels.h"
+
+#include <assert.h>
+
+static bool is_included(const struct evd_workflow *workflow, const struct evd_position_facts *facts,
+                        struct evd_arena *arena) {
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
+        if (!evd_uuid_is_nil(rules->settings->form) &&
+            evd_position_counts(evd_position_in_stage_form(workflow, rules, facts, arena)))
+            return true;
+    return false;
+}
+
+struct evd_label_page evd_study_labels_read(struct evd_call *call, const struct evd_study_labels *labels) {
+    assert(!labels->is_complete);
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_study_batch batch = evd_study_batch_read(call, labels->after);
+    struct evd_label_page page = {.workflow = evd_workflow_at(call, call->cut.stamp),
+                                  .items = EVD_NEW_ARRAY(arena, struct evd_label_candidate, batch.count),
+                                  .has_more = batch.has_more};
+    for (size_t i = 0; i < batch.count; i++) {
+        const struct evd_study *study = batch.items[i];
+        if (study->added_at > evd_stamp_ms(call->cut.stamp)) {
+            page.has_more = false;
+            break;
+        }
+        page.after = (struct evd_study_cursor){study->added_at, study->base.id};
+        struct evd_position_facts facts = evd_position_facts_at(call, page.workflow, study, call->cut.stamp);
+        if (facts.is_gone) continue;
+        page.items[page.count++] = (struct evd_label_candidate){
+            .study = study, .facts = facts, .is_included = is_included(page.workflow, &facts, arena)};
+    }
+    return page;
+}
+
+static bool is_wanted(const struct evd_label_candidate *candidate) {
+    return candidate->is_included || candidate->tag != 0;
+}
+
+struct evd_outcome evd_study_labels_refuse(struct evd_call *call, const struct evd_study_labels *labels,
+                                           const struct evd_label_page *page) {
+    size_t count = labels->count;
+    for (size_t i = 0; i < page->count; i++)
+        count += is_wanted(&page->items[i]);
+    if (count <= EVD_MOST_LABELLED_STUDIES) return evd_ok();
+    return evd_size_exceeded(evd_call_arena(call), EVD_MOST_LABELLED_STUDIES, "included studies in this export");
+}
+
+void evd_study_labels_add(struct evd_study_labels *labels, const struct evd_label_page *page, struct evd_arena *arena) {
+    if (labels->count + page->count > labels->capacity) {
+        labels->capacity = 2 * (labels->count + page->count);
+        struct evd_labelled_study *items = EVD_NEW_ARRAY(arena, struct evd_labelled_study, labels->capacity);
+        if (labels->count > 0) memcpy(items, labels->items, labels->count * sizeof *items);
+        labels->items = items;
+    }
+    for (const struct evd_label_candidate *each = page->items; each < page->items + page->count; each++) {
+        if (!is_wanted(each)) continue;
+        labels->items[labels->count] = (struct evd_labelled_study){.id = each->study->base.id,
+                                                                   .label = evd_study_label(each->study, arena),
+                                                                   .order = (uint32_t)labels->count,
+                                                                   .is_included = each->is_included,
+                                                                   .tag = each->tag};
+        labels->count++;
+    }
+    labels->after = page->after;
+    labels->is_complete = !page->has_more;
+    if (labels->is_complete) evd_study_labels_make_unique(labels->items, labels->count, arena);
+}

@@ -1,0 +1,39 @@
+// The exports page shows the risk-of-bias figures, and what the analysis leaves out.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { TEMPLATES } from '../../web/src/templates/index.js';
+import { Daemon } from '../http/support/daemon.js';
+import { approve } from '../http/support/gold.js';
+import { complete, type Tree } from '../http/support/results.js';
+import { Review } from '../http/support/review.js';
+import { audit, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
+
+test('every template can be published, and a form of two of them shows its results', { skip }, async t => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+  t.after(() => Promise.all([browser.close(), daemon.done()]));
+  const review = await Review.create(daemon), other = await Review.create(daemon), ada = await review.member('reviewer');
+  for (const { definition } of TEMPLATES) await other.addForm({ target: 2 }, definition.questions);
+  const asked = TEMPLATES.filter(({ name }) => /^Dichotomous|: randomised/.test(name)).flatMap(({ definition }) => definition.questions);
+  await review.addForm({ target: 1 }, asked);
+  await review.addStudies(['Abbott', 'Baker', 'Chen'].map(authors => ({ title: `By ${authors}`, authors, year: 2020 })));
+  const judged = Object.fromEntries(asked.filter(({ options }) => options).map(({ id, options }, at) => [id, options![at % 4]!.id]));
+  const arm = (name: string, control: boolean, events: number): Tree =>
+    ({ arm: name, control, outcome: { instances: [{ outcome: 'Death', events, analysed: 10 }] } });
+  for (const [at, events] of [3, 11].entries())
+    await complete(review, ada, review.studies[at]!, {
+      arm: { instances: [arm(`${MARKUP}, "new"`, false, events), arm('Placebo', true, 5)] },
+      'rob.result': { instances: [{ 'rob.result': 'Death', ...judged }] },
+    });
+  await approve(review);
+
+  const page = await newProfile(browser);
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/exports?token=${review.admin.token}`);
+  await sees(page, 'Left out of the analysis: 2.');
+  assert.deepEqual(await page.getByRole('cell').allTextContents(), [
+    'Baker 2020', `${MARKUP}, "new", Death`, 'There are more events than participants.',
+    'Chen 2020', 'The study', 'The study has no final answers yet.']);
+  for (const name of [/Traffic lights/, /Summary/]) await page.getByRole('img', { name }).evaluate((image: any) => image.decode());
+  assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Effect table' }), 'CSV'), /\nAbbott 2020,Death,.*,3,10,5,10,/);
+  await audit(page, 'results');
+  assert.deepEqual(faults, []);
+});

@@ -1,0 +1,30 @@
+// Nested answers, and the exports for analysis.
+import { randomUUID } from 'node:crypto';
+import type { Caller, Schemas } from './caller.js';
+import { parseRecords } from './csv.js';
+import type { Review } from './review.js';
+import { body } from './screening.js';
+
+/** Answers by question. A unit's answer is `{ instances }`: each instance's answers, with its name under the unit's id. */
+export type Tree = { [question: string]: Schemas['AnswerValue'] | { instances: Tree[] } };
+type Change = Schemas['SaveRequest']['answers'];
+
+export function flatten(tree: Tree, path: Schemas['PathStep'][] = []): NonNullable<Change> {
+  return Object.entries(tree).flatMap(([question, value]) =>
+    typeof value === 'object' && 'instances' in value
+      ? value.instances.flatMap(instance => flatten(instance, [...path, { question, element: randomUUID() }]))
+      : [{ question, path, value, baseRevision: null }]);
+}
+
+export async function complete(review: Review, person: Caller, study: string, tree: Tree): Promise<void> {
+  await body(person.post(`${review.session(study)}/complete`, review.body({}, { answers: flatten(tree) })));
+}
+
+export async function exported(review: Review, name: string, query = ''): Promise<string> {
+  const reply = review.admin.get(`${review.path}/forms/${review.form}/exports/${name}${query}`);
+  await body(reply);
+  return (await reply).text;
+}
+
+/** These columns of each row, joined by `|`. */
+export const cells = (csv: string, ...columns: string[]) => parseRecords(csv).map(row => columns.map(name => row[name]).join('|'));
