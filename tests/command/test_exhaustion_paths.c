@@ -280,6 +280,29 @@ static void attach(void) {
     ask_for(&evd_command_delete_file, ids, house.admin, 910004, NULL);
 }
 
+static void analyse(void) {
+    char form[EVD_UUID_TEXT_BYTES + 1];
+    struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
+    char *body = json_of("{'name':'F','capacity':{'target':1},'questions':["
+                         "{'id':'a','label':'A','kind':'unit','measures':'arm'},"
+                         "{'id':'e','label':'E','kind':'integer','unit':'a','measures':'events'},"
+                         "{'id':'b','label':'B','kind':'choice','options':[{'id':'x','label':'Low'}],"
+                         "'measures':'biasDomain'}]}");
+    ids.form = create(&evd_command_create_form, ids.project, 930002, body);
+    free(body);
+    evd_uuid_format(ids.form, form);
+    body = json_of("{'name':'S','formId':'%s'}", form);
+    (void)create(&evd_command_create_stage, ids.project, 930003, body);
+    free(body);
+    ask_for(&evd_command_publish_form, ids, house.admin, 930004, "{\"baseVersion\":2}");
+    ask_for(&evd_command_add_studies, ids, house.admin, 930005, "{\"studies\":[{\"title\":\"First\"}]}");
+    evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
+    view(&evd_command_export_effects, ids, house.admin);
+    view(&evd_command_export_bias_table, ids, house.admin);
+    view(&evd_command_export_traffic_light, ids, house.admin);
+    view(&evd_command_export_bias_summary, ids, house.admin);
+}
+
 static void delete (void) {
     evd_uuid project = create(&evd_command_create_project, evd_uuid_nil(), 900001, "{\"name\":\"P\"}");
     struct evd_ids ids = {.project = project}, stage = ids, profile = ids, form = ids;
@@ -313,6 +336,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     publishing_run_all(&house, screening_run_all(&house, NULL), NULL);
     merging_run_all(&house, NULL);
     reconciling_run_all(&house, NULL);
+    analyse();
     delete ();
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);
