@@ -67,9 +67,10 @@ endif
 
 ALL_CFLAGS = $(CFLAGS_BASE) $(CFLAGS_$(PROFILE)) $(LIBRARY_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(LDFLAGS_BASE) $(LDFLAGS_$(PROFILE)) $(LDFLAGS)
+# liblinear has no pkg-config module.
+ALL_LIBS = $(PKG_LIBS) -llinear -lm -pthread -ldl
 # evidencectl loads no more than it uses.
-ALL_LIBS = $(PKG_LIBS) -pthread -ldl
-CTL_LIBS = -Wl,--as-needed $(PKG_LIBS) -pthread
+CTL_LIBS = -Wl,--as-needed $(PKG_LIBS) -lm -pthread
 
 LIB_SRCS  := $(filter-out src/ctl/%,$(sort $(wildcard src/*/*.c src/*/*/*.c)))
 LIB_OBJS  := $(LIB_SRCS:%.c=$(O)/%.o)

@@ -20,6 +20,7 @@ for module in $(cat "$srcdir/mk/libraries"); do
     EVD_CFLAGS="$EVD_CFLAGS $($PKG_CONFIG --cflags $module)"
     EVD_LIBS="$EVD_LIBS $($PKG_CONFIG --libs $module)"
 done
+AC_CHECK_LIB([linear], [get_decfun_coef], [:], [AC_MSG_ERROR([liblinear is missing; run: sh deploy/bootstrap])])
 AC_SUBST([EVD_CFLAGS])
 AC_SUBST([EVD_LIBS])
 AC_CONFIG_FILES([config.mk])

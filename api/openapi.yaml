@@ -19172,6 +19172,497 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/ranking:
+    get:
+      operationId: getRanking
+      tags:
+        - Stages
+      summary: Get a stage's ranking and stopping test
+      description: |-
+        The labels of a stage with priority order, the inclusions found so far, and whether screening may stop. A background job
+        keeps these up to date; `current` is false while it is behind. No response contains a score.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - name: recallTarget
+          in: query
+          description: The recall that the stopping test is to show, from 0.5 to 0.999. The default is 0.95.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RankingView"
+              example:
+                order: priority
+                state: trained
+                current: true
+                settingsVersion: 1
+                records: 1000
+                labels: 495
+                included: 95
+                untouched: 505
+                undecided: 0
+                notDrawn: 0
+                trainedOn: 495
+                trainedAt: 2026-03-01T09:40:00.000Z
+                curve:
+                  - screened: 0
+                    included: 0
+                  - screened: 495
+                    included: 95
+                stopping:
+                  recallTarget: "0.95"
+                  p: "0.02979358396"
+                  canStop: true
+                  statement: If you stop now, recall is at least 95%, with 95% confidence.
+                closure: null
+                methods: Records were screened in order of predicted relevance, by active learning with a linear support vector machine
+                  on TF-IDF features of titles and abstracts.
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetRanking
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/ranking/close:
+    post:
+      operationId: closeScreening
+      tags:
+        - Stages
+      summary: Close screening
+      description: |-
+        Records the stopping test in the stage's next settings, and sets aside the studies that nobody has voted on. Studies with
+        a vote, and studies added later, are still screened. It is `Refused` unless the test allows stopping or `force` is set, and
+        `Fenced` while the ranking is not current.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CloseScreeningRequest"
+            example:
+              baseVersion: 1
+              recallTarget: "0.95"
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CloseScreening
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/ranking/reopen:
+    post:
+      operationId: reopenScreening
+      tags:
+        - Stages
+      summary: Reopen screening
+      description: |-
+        Returns the studies that were set aside to the stage.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReopenScreeningRequest"
+            example:
+              baseVersion: 2
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReopenScreening
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/tasks:
     get:
       operationId: listTasks
@@ -30359,6 +30850,91 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: ClockDrift
           retryable: true
+    CloseScreeningRequest:
+      type: object
+      description: How to close screening.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The stage's `settingsVersion` that the administrator looked at.
+        recallTarget:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: From 0.5 to 0.999. The default is 0.95.
+        force:
+          type:
+            - boolean
+            - "null"
+          description: Close although the test does not allow stopping. The methods sentence then says so.
+      additionalProperties: false
+    ClosureViewOrNull:
+      type:
+        - object
+        - "null"
+      description: The stopping test when screening was closed.
+      required:
+        - recallTarget
+        - p
+        - targetMet
+        - records
+        - labels
+        - included
+        - setAside
+        - closedBy
+        - closedAt
+        - outdated
+      properties:
+        recallTarget:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The recall to be shown.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The larger of the two p-values.
+        targetMet:
+          type: boolean
+          description: False if screening was closed with `force` before the test allowed it.
+        records:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies in the stage.
+        labels:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies with a vote.
+        included:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Inclusions among them.
+        setAside:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that were set aside.
+        closedBy:
+          type: string
+          format: uuid
+          description: The administrator.
+        closedAt:
+          type: string
+          format: date-time
+          description: When.
+        outdated:
+          type: boolean
+          description: The profile was published again and the votes behind this test no longer count. Reopen screening.
     CommandDigestMismatch:
       type: object
       description: The Idempotency-Key was used before. The client has a bug.
@@ -30834,6 +31410,9 @@ components:
         source:
           $ref: "#/components/schemas/StageSourceOrNull"
           description: The file's source, as given at import.
+        order:
+          $ref: "#/components/schemas/ScreeningOrderOrNull"
+          description: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`."
       additionalProperties: false
     DecideChangeRequest:
       type: object
@@ -32314,6 +32893,9 @@ components:
         - `requiresItself`: A stage cannot depend on the outcome of its own screening profile, directly or through other stages.
         - `stageWithoutForm`: Target and cap belong to a form, and this stage binds none.
         - `capacityLowered`: A lower target or cap can cost reviewers their claims; saved work and drafts are kept. Confirm it with `force`.
+        - `stageWithoutProfile`: Priority order is for screening, and this stage has no screening profile.
+        - `screeningClosed`: Screening is closed in this stage. Reopen it before you change the profile, the required inclusion or the order.
+        - `recallTarget`: A recall target is a decimal from 0.5 to 0.999, with at most three places.
         - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
         - `stageNotCompleted`: The stage is not completed.
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
@@ -32479,6 +33061,9 @@ components:
         - requiresItself
         - stageWithoutForm
         - capacityLowered
+        - stageWithoutProfile
+        - screeningClosed
+        - recallTarget
         - notClearable
         - stageNotCompleted
         - oneChange
@@ -38781,6 +39366,113 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: RangeNotSatisfiable
           retryable: false
+    RankingState:
+      type: string
+      description: "`off`: random order. `starting`: not ranked yet. `similarity`: ordered by the project's name and criteria,
+        until both labels exist. `trained`: ordered by the model. `overBudget`: the model does not fit the server's
+        memory budget, so new studies come in random order; the test still holds."
+      enum:
+        - off
+        - starting
+        - similarity
+        - trained
+        - overBudget
+    RankingView:
+      type: object
+      description: A stage's ranking. The counts are 0 in the states `off` and `starting`.
+      required:
+        - order
+        - state
+        - current
+        - settingsVersion
+        - records
+        - labels
+        - included
+        - untouched
+        - undecided
+        - notDrawn
+        - trainedOn
+        - trainedAt
+        - curve
+        - stopping
+        - closure
+        - methods
+      properties:
+        order:
+          $ref: "#/components/schemas/ScreeningOrder"
+          description: The order in which Next offers studies.
+        state:
+          $ref: "#/components/schemas/RankingState"
+          description: What the order rests on.
+        current:
+          type: boolean
+          description: The numbers reflect every change so far.
+        settingsVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Which version of the settings is in force, counted from 1.
+        records:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies in the stage, including those set aside.
+        labels:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies with a vote.
+        included:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that are Included, or undecided with an Include.
+        untouched:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that never had a vote. Closing screening sets them aside.
+        undecided:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Labelled studies that need another vote or an adjudication.
+        notDrawn:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Labels that are left out of the test's tails, because the study was hand-picked, adopted or screened in
+            random order.
+        trainedOn:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of labels behind the stored order.
+        trainedAt:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: When the order was stored.
+        curve:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/RecallPoint"
+          description: Inclusions found against studies screened, at up to 202 points. The labels that were not drawn come first.
+        stopping:
+          $ref: "#/components/schemas/StoppingViewOrNull"
+          description: Null in the states `off` and `starting`.
+        closure:
+          $ref: "#/components/schemas/ClosureViewOrNull"
+          description: Null unless screening is closed.
+        methods:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Sentences for the methods paragraph. Null for random order.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -38793,6 +39485,23 @@ components:
           x-max-bytes: 4000
           description: For the audit trail.
       additionalProperties: false
+    RecallPoint:
+      type: object
+      description: The inclusions among the first labels.
+      required:
+        - screened
+        - included
+      properties:
+        screened:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Labels so far.
+        included:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Inclusions among them.
     ReconcileRequest:
       type: object
       description: A resolution with the bases that the reconciler saw.
@@ -39131,6 +39840,18 @@ components:
           maxLength: 4000
           x-max-bytes: 4000
           description: Recorded in the audit log.
+      additionalProperties: false
+    ReopenScreeningRequest:
+      type: object
+      description: Which closure to undo.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The stage's `settingsVersion` that the administrator looked at.
       additionalProperties: false
     RequestChangeRequest:
       type: object
@@ -39704,6 +40425,21 @@ components:
         outcome:
           $ref: "#/components/schemas/ScreeningOutcome"
           description: For administrators and reconcilers.
+    ScreeningOrder:
+      type: string
+      description: "`random`, or `priority`: the likely inclusions first."
+      enum:
+        - random
+        - priority
+    ScreeningOrderOrNull:
+      type:
+        - string
+        - "null"
+      description: "`random`, or `priority`: the likely inclusions first."
+      enum:
+        - random
+        - priority
+        - null
     ScreeningOutcome:
       type: object
       description: The collective result of the votes that count.
@@ -40633,6 +41369,11 @@ components:
         ownScreening:
           $ref: "#/components/schemas/OwnScreening"
           description: Present when the stage has a profile and the caller is a reviewer.
+        setAside:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that were left unscreened when screening was closed. They are not among `studies`.
     StageReadiness:
       type: object
       description: Whether a stage can be completed.
@@ -40750,6 +41491,9 @@ components:
             - boolean
             - "null"
           description: Confirms a lower target or cap, which can cost reviewers their claims.
+        order:
+          $ref: "#/components/schemas/ScreeningOrderOrNull"
+          description: The order in which Next offers studies. `priority` needs a profile.
       additionalProperties: false
     StageSettingsRequestOrNull:
       type:
@@ -40825,6 +41569,9 @@ components:
             - boolean
             - "null"
           description: Confirms a lower target or cap, which can cost reviewers their claims.
+        order:
+          $ref: "#/components/schemas/ScreeningOrderOrNull"
+          description: The order in which Next offers studies. `priority` needs a profile.
       additionalProperties: false
     StageSource:
       type: string
@@ -40922,6 +41669,12 @@ components:
         hasExternalData:
           type: boolean
           description: A bulk update has committed decisions for this stage.
+        order:
+          $ref: "#/components/schemas/ScreeningOrder"
+          description: "The order in which Next offers studies. Left out: `random`."
+        screeningClosed:
+          type: boolean
+          description: The studies that nobody voted on are set aside.
     StaleAnswer:
       type: object
       description: One answer that was changed elsewhere.
@@ -41275,6 +42028,41 @@ components:
           outcome: StepLocked
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    StoppingViewOrNull:
+      type:
+        - object
+        - "null"
+      description: The stopping test of Callaghan and Müller-Hansen (2020).
+      required:
+        - recallTarget
+        - p
+        - canStop
+        - statement
+      properties:
+        recallTarget:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The recall to be shown.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The p-value of the hypothesis that recall is below the target. It may have an exponent.
+        pSinceArrival:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The p-value from only the labels since the last unscreened study was added or the last batch was opened.
+            Left out unless it is larger.
+        canStop:
+          type: boolean
+          description: Both p-values are below 0.05, and no study waits for a batch or an earlier stage.
+        statement:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The result in plain words.
     StoreCorrupt:
       type: object
       description: A stored record cannot be read. A record is damaged. Nothing was changed.
@@ -42707,6 +43495,11 @@ components:
         unsure:
           type: boolean
           description: A Maybe. Only with `include`, and it counts as an Include.
+        drawnAt:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: The stamp of the study's first vote, if Next chose the study in a priority stage. Only such studies enter
+            the tails of the stopping test.
     WithdrawRequest:
       type: object
       description: Which version is withdrawn.

@@ -11,6 +11,8 @@ static enum evd_ctl_exit create(struct evd_ctl *ctl) {
     uint64_t grace = evd_ctl_number(ctl, EVD_CTL_OPTION_SUSPENDED_GRACE, 0);
     if (timeout > 0) json_object_set_new(body, "sessionTimeoutMinutes", json_integer((json_int_t)timeout));
     if (grace > 0) json_object_set_new(body, "suspendedGraceMinutes", json_integer((json_int_t)grace));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ORDER))
+        json_object_set_new(body, "order", json_string(evd_ctl_value(ctl, EVD_CTL_OPTION_ORDER)));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_EXTERNAL)) json_object_set_new(body, "source", json_string("external"));
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CREATE_STAGE, NULL, NULL);
     return evd_ctl_make(ctl, &call, body, NULL);
@@ -23,7 +25,7 @@ const struct evd_ctl_verb evd_ctl_verb_stage_create = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(SESSION_TIMEOUT) |
              EVD_CTL_TAKES(SUSPENDED_GRACE) | EVD_CTL_TAKES(EXTERNAL) | EVD_CTL_TAKES(PROFILE) |
-             EVD_CTL_TAKES(REQUIRES_INCLUDE),
+             EVD_CTL_TAKES(REQUIRES_INCLUDE) | EVD_CTL_TAKES(ORDER),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Create a stage and print its id.",
     .details = "Reviewers fill in --form there, screen by --profile, or both.",
@@ -91,7 +93,7 @@ const struct evd_ctl_verb evd_ctl_verb_stage_set = {
     EVD_CTL_PROJECT_VERB("stage set", "STAGE", ID, 1,
                          EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VERSION) | EVD_CTL_TAKES(FORCE), EVD_CTL_TAKES(SETTING)),
     .summary = "Change a stage's settings.",
-    .details = "The names are formId, profileId, requiresInclude, maxUnfinishedStudies, sessionTimeoutMinutes, "
+    .details = "The names are formId, profileId, requiresInclude, order, maxUnfinishedStudies, sessionTimeoutMinutes, "
                "suspendedGraceMinutes, target and cap. A cap needs a target beside it, and equals it unless given. "
                "Lowering either needs --force.",
     .example = "evidencectl stage set $STAGE --set target=3",

@@ -53,6 +53,7 @@ struct evd_daemon {
     struct evd_mailer *mailer;              /* NULL: no mail is sent */
     struct evd_driver *driver;              /* of operations */
     struct evd_checker *checker;            /* of integrity */
+    struct evd_ranker *ranker;              /* of priority screening */
     struct evd_fleet *fleet;                /* NULL: the store is this daemon's alone */
     char address[EVD_DAEMON_ADDRESS_BYTES]; /* as its others know it */
 
@@ -142,6 +143,14 @@ bool evd_daemon_open_provider(struct evd_daemon *daemon, char ret_error[EVD_DAEM
 
 /** Start sending mail, if configured. False, with a message, when the options are unusable. */
 bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
+/* daemon_ranker.c */
+
+/** Starts the thread that trains the rankings. */
+void evd_daemon_open_ranker(struct evd_daemon *daemon);
+
+/** Call it before the runtime closes; fine when none was opened. */
+void evd_daemon_close_ranker(struct evd_daemon *daemon);
 
 /* daemon_fleet.c */
 

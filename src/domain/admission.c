@@ -146,6 +146,11 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
         return (struct evd_outcome){
             .code = EVD_STEP_LOCKED,
             .detail = EVD_TEXT("The full text of this study is marked as not retrieved. Mark it as retrieved first.")};
+    if (position == EVD_POSITION_SET_ASIDE)
+        return (struct evd_outcome){
+            .code = EVD_STEP_LOCKED,
+            .detail =
+                EVD_TEXT("Screening is closed and this study is set aside. An administrator can reopen screening.")};
     if (position < EVD_POSITION_NOT_RETRIEVED) return evd_outcome_of(EVD_STEP_LOCKED);
     if (evd_task_admits(study, scope, reviewer)) return evd_ok();
     if (!claimed && !is_open_to_all(rules, study) &&

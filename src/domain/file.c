@@ -139,7 +139,8 @@ bool evd_study_needs_full_text(const struct evd_workflow *workflow, evd_uuid sta
         const struct evd_stage_rules *rules = &workflow->stages[i];
         bool reads_full_text = rules->required != NULL || rules->form != NULL;
         if (evd_uuid_is_nil(stage) ? !reads_full_text : !evd_uuid_equal(rules->stage->base.id, stage)) continue;
-        if (evd_position_in_stage(workflow, rules, &facts, arena) >= EVD_POSITION_NOT_RETRIEVED) return true;
+        enum evd_position position = evd_position_in_stage(workflow, rules, &facts, arena);
+        if (position == EVD_POSITION_NOT_RETRIEVED || evd_position_counts(position)) return true;
         has_stage = true;
     }
     return !has_stage && evd_study_is_there(study);

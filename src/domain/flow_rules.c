@@ -84,6 +84,9 @@ static struct evd_flow_result pass(const struct evd_flow_rules *rules, size_t at
     struct evd_flow_result result = {.key = EVD_FLOW_NOT_RETRIEVED};
     if (position == EVD_POSITION_EXCLUDED) result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
     if (position == EVD_POSITION_WAITING) result.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED;
+    if (position == EVD_POSITION_SET_ASIDE) /* at a later step, the record already counts as screened */
+        result = (struct evd_flow_result){is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_AUTOMATION,
+                                          EVD_TEXT(EVD_SET_ASIDE_LABEL)};
     if (evd_position_counts(position)) result = screen(profile, study, is_full_text, arena);
     if (result.key != EVD_FLOW_INCLUDED && is_bypassed(rules, at, study, facts, arena))
         return (struct evd_flow_result){.key = EVD_FLOW_INCLUDED};

@@ -99,6 +99,7 @@ static void apply_settings(struct replay *replay, const struct evd_settings_vers
 static void apply(struct replay *replay, const struct fact *fact) {
     if (fact->effect == OUTCOME) {
         const struct evd_outcome_version *version = fact->record;
+        replay->study.voted_under.items[replay->study.voted_under.count++] = version->profile;
         struct evd_uuids *profiles = &replay->study.included_by;
         for (size_t i = profiles->count; i-- > 0;)
             if (evd_uuid_equal(profiles->items[i], version->profile))
@@ -129,11 +130,13 @@ struct evd_pool_transition *evd_pool_history(const struct evd_pool_records *reco
                                              size_t *ret_count) {
     size_t total =
         1 + records->settings_count + records->outcome_count + 2 * records->event_count + records->ledger_count;
-    struct replay replay = {
-        .facts = EVD_NEW_ARRAY(arena, struct fact, total),
-        .stage = records->stage,
-        .workflow.stages = EVD_NEW_ARRAY(arena, struct evd_stage_rules, records->settings_count),
-        .study = {.is_gone = true, .included_by.items = EVD_NEW_ARRAY(arena, evd_uuid, records->outcome_count)}};
+    struct replay replay = {.facts = EVD_NEW_ARRAY(arena, struct fact, total),
+                            .stage = records->stage,
+                            .workflow.stages = EVD_NEW_ARRAY(arena, struct evd_stage_rules, records->settings_count),
+                            .study = {.is_gone = true,
+                                      .added_at = records->study->added_at,
+                                      .voted_under.items = EVD_NEW_ARRAY(arena, evd_uuid, records->outcome_count),
+                                      .included_by.items = EVD_NEW_ARRAY(arena, evd_uuid, records->outcome_count)}};
     struct evd_pool_transition *history = EVD_NEW_ARRAY(arena, struct evd_pool_transition, total);
     collect(&replay, records);
     qsort(replay.facts, replay.count, sizeof *replay.facts, compare_facts);

@@ -21,7 +21,9 @@ struct evd_position_facts evd_position_facts_of(const struct evd_workflow *workf
     if (!evd_study_is_there(study)) return (struct evd_position_facts){.is_gone = true};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_position_facts facts = {.is_not_retrieved = study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED,
-                                       .opened_in = study->open_in};
+                                       .opened_in = study->open_in,
+                                       .added_at = study->added_at};
+    if (summary->profiles.count > 0) facts.voted_under.items = EVD_NEW_ARRAY(arena, evd_uuid, summary->profiles.count);
     for (size_t i = 0; i < summary->grants.count; i++)
         if (!evd_uuids_contain(facts.opened_in, summary->grants.items[i].stage))
             EVD_LIST_PUT(arena, facts.opened_in, NULL, &summary->grants.items[i].stage);
@@ -29,6 +31,7 @@ struct evd_position_facts evd_position_facts_of(const struct evd_workflow *workf
         const struct evd_profile_summary *entry = &summary->profiles.items[i];
         const struct evd_profile *profile = profile_of(workflow, entry->profile);
         if (profile == NULL) continue;
+        facts.voted_under.items[facts.voted_under.count++] = entry->profile;
         int result = evd_screening_evaluate(entry, profile, arena)->final.value;
         if (result == EVD_SCREENING_INCLUDED) EVD_LIST_PUT(arena, facts.included_by, NULL, &entry->profile);
         if (result == EVD_SCREENING_EXCLUDED) EVD_LIST_PUT(arena, facts.excluded_by, NULL, &entry->profile);
@@ -83,6 +86,11 @@ static enum evd_position chain_of(const struct evd_workflow *workflow, const str
     return has_chain(&search, profile) ? EVD_POSITION_WAITING : EVD_POSITION_EXCLUDED;
 }
 
+static bool is_set_aside(const struct evd_settings_version *settings, const struct evd_position_facts *facts) {
+    return settings->closure != NULL && facts->added_at <= settings->closure->added_until &&
+           !evd_uuids_contain(facts->voted_under, settings->profile);
+}
+
 /* own: a profile that must include the study besides the stage's chain, or nil. */
 static enum evd_position position_of(const struct evd_workflow *workflow, const struct evd_stage_rules *rules,
                                      evd_uuid own, const struct evd_position_facts *facts, struct evd_arena *arena) {
@@ -93,6 +101,7 @@ static enum evd_position position_of(const struct evd_workflow *workflow, const 
     if (above != EVD_POSITION_OPEN || here != EVD_POSITION_OPEN) return above < here ? above : here;
     if (facts->is_not_retrieved && !(evd_uuid_is_nil(required) && evd_uuid_is_nil(own)))
         return EVD_POSITION_NOT_RETRIEVED;
+    if (is_set_aside(rules->settings, facts)) return EVD_POSITION_SET_ASIDE;
     bool is_opened = !evd_stage_is_batched(rules) || evd_uuids_contain(facts->opened_in, rules->settings->stage);
     return is_opened ? EVD_POSITION_OPEN : EVD_POSITION_NOT_OPENED;
 }
@@ -156,12 +165,11 @@ enum evd_position evd_study_profile_position(const struct evd_workflow *workflow
 }
 
 const char *evd_position_name(enum evd_position position) {
-    static const char *const names[EVD_POSITIONS] = {[EVD_POSITION_GONE] = "gone",
-                                                     [EVD_POSITION_EXCLUDED] = "excluded",
-                                                     [EVD_POSITION_WAITING] = "waiting",
-                                                     [EVD_POSITION_NOT_RETRIEVED] = "notRetrieved",
-                                                     [EVD_POSITION_NOT_OPENED] = "notOpened",
-                                                     [EVD_POSITION_OPEN] = "open"};
+    static const char *const names[EVD_POSITIONS] = {
+        [EVD_POSITION_GONE] = "gone",          [EVD_POSITION_EXCLUDED] = "excluded",
+        [EVD_POSITION_WAITING] = "waiting",    [EVD_POSITION_NOT_RETRIEVED] = "notRetrieved",
+        [EVD_POSITION_SET_ASIDE] = "setAside", [EVD_POSITION_NOT_OPENED] = "notOpened",
+        [EVD_POSITION_OPEN] = "open"};
     assert(position <= EVD_POSITION_OPEN);
     return names[position];
 }

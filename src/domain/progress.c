@@ -5,6 +5,7 @@
 #include "evidenced/domain/standing.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
@@ -61,6 +62,7 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
     if (!evd_study_is_there(study)) return (struct evd_progress_entry){0};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_progress_entry entry = {.key = study->random_key,
+                                       .added_at = study->added_at,
                                        .is_not_retrieved = study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED};
     size_t capacity = study->external_decisions.count;
     for (size_t i = 0; i < summary->forms.count; i++)
@@ -121,6 +123,8 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
                                            struct evd_arena *arena) {
     const struct evd_settings_version *settings = rules->settings;
     evd_uuid chain = chain_digest(rules);
+    if (settings->closure != NULL)
+        chain = evd_made_id("closure", chain, settings->stage, (uint64_t)settings->closure->added_until);
     const struct evd_text parts[] = {evd_uuid_part(&settings->form), evd_uuid_part(&settings->profile),
                                      evd_uuid_part(&settings->requires_include), evd_uuid_part(&chain)};
     struct evd_stage_totals *totals = EVD_NEW(arena, struct evd_stage_totals);
@@ -132,6 +136,7 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
     totals->counted_to = stored->counted_to;
     totals->studies = stored->studies;
     totals->need_votes = stored->need_votes;
+    totals->set_aside = stored->set_aside;
     *totals->screening = *stored->screening;
     *totals->extraction = *stored->extraction;
     totals->reviewers = stored->reviewers;
@@ -171,10 +176,16 @@ static const struct evd_progress_fact *fact_in(const struct evd_progress_entry *
 
 /* Enough for a position that counts or not: excluded and waiting are not told apart, and batches are ignored. */
 static struct evd_position_facts facts_of(const struct evd_progress_entry *entry,
-                                          evd_uuid included[static EVD_LIMIT_SUMMARY_FORMS]) {
-    struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved, .included_by.items = included};
+                                          evd_uuid included[static EVD_LIMIT_SUMMARY_FORMS],
+                                          evd_uuid started[static 2 * EVD_LIMIT_SUMMARY_FORMS]) {
+    struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved,
+                                       .included_by.items = included,
+                                       .voted_under.items = started,
+                                       .added_at = entry->added_at};
     for (size_t i = 0; i < entry->facts.count && facts.included_by.count < EVD_LIMIT_SUMMARY_FORMS; i++) {
         const struct evd_progress_fact *fact = &entry->facts.items[i];
+        if (evd_uuid_is_nil(fact->reviewer) && facts.voted_under.count < (size_t)2 * EVD_LIMIT_SUMMARY_FORMS)
+            started[facts.voted_under.count++] = fact->scope; /* forms too, which match no profile */
         if (evd_uuid_is_nil(fact->reviewer) && fact->state.value == EVD_COUNTED_INCLUDED)
             included[facts.included_by.count++] = fact->scope;
     }
@@ -185,10 +196,12 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
                       const struct evd_progress_entry *entry, struct evd_arena *arena) {
     const struct evd_settings_version *settings = rules->settings;
     if (entry->key == 0 || entry->key > totals->counted_to) return;
-    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS];
-    struct evd_position_facts facts = facts_of(entry, included);
-    if (!evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena))) return;
+    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS], started[2 * EVD_LIMIT_SUMMARY_FORMS];
+    struct evd_position_facts facts = facts_of(entry, included, started);
+    enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
     int64_t sign = entry->subtract ? -1 : 1;
+    totals->set_aside += sign * (position == EVD_POSITION_SET_ASIDE);
+    if (!evd_position_counts(position)) return;
     int screening = fact_in(entry, settings->profile)->state.value,
         extraction = fact_in(entry, settings->form)->state.value;
     totals->studies += sign;

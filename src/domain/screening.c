@@ -202,7 +202,8 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .reason = decision->reason,
                             .profile_seq = decision->profile_seq,
                             .origin = decision->origin,
-                            .unsure = decision->unsure};
+                            .unsure = decision->unsure,
+                            .drawn_at = decision->drawn_at};
     if (decision->inputs.count == 0) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer);
         EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), decision->withdrawn ? NULL : &vote);

@@ -30,6 +30,7 @@ static int64_t *reason_to_omit(struct evd_call *call, const struct evd_workflow 
     switch (evd_position_for_form(workflow, entry->gold->form, &facts, evd_call_arena(call))) {
     case EVD_POSITION_GONE: return &counts->gone;
     case EVD_POSITION_EXCLUDED: return &counts->excluded;
+    case EVD_POSITION_SET_ASIDE: /* for the form, a study without a vote is waiting */
     case EVD_POSITION_WAITING: return &counts->waiting;
     case EVD_POSITION_NOT_RETRIEVED: return &counts->not_retrieved;
     case EVD_POSITION_NOT_OPENED:

@@ -19,6 +19,7 @@ struct evd_study_screening {
     size_t count;                     /* 0: not screened */
     bool is_blinded;                  /* the caller sees only their own vote */
     bool is_dormant;                  /* the study is in no stage of the profile, so it has no result */
+    bool is_set_aside;
     evd_uuid viewer;
 };
 
@@ -46,9 +47,12 @@ static void mark_dormant(struct evd_call *call, const struct evd_study_export_pa
     for (const struct evd_study_entry *entry = page->entries; entry < page->entries + page->count; entry++) {
         if (!entry->is_exported) continue;
         struct evd_position_facts facts = evd_position_facts_at(call, workflow, entry->study, call->cut.stamp);
-        for (size_t i = 0; i < page->profile_count; i++)
-            entry->screenings[i].is_dormant = !evd_position_counts(
-                evd_position_for_profile(workflow, page->profiles[i]->base.id, &facts, evd_call_arena(call)));
+        for (size_t i = 0; i < page->profile_count; i++) {
+            enum evd_position position =
+                evd_position_for_profile(workflow, page->profiles[i]->base.id, &facts, evd_call_arena(call));
+            entry->screenings[i].is_dormant = !evd_position_counts(position);
+            entry->screenings[i].is_set_aside = position == EVD_POSITION_SET_ASIDE;
+        }
     }
 }
 
@@ -121,6 +125,8 @@ static void write_result(struct evd_sheet_writer *writer, const struct evd_study
     struct evd_texts ids = {EVD_NEW_ARRAY(arena, struct evd_text, screening->count), 0};
     struct evd_texts labels = {EVD_NEW_ARRAY(arena, struct evd_text, screening->count), 0};
     const struct evd_screening_outcome *outcome = screening->outcome;
+    struct evd_text set_aside[] = {evd_text_from(evd_position_name(EVD_POSITION_SET_ASIDE)),
+                                   EVD_TEXT(EVD_SET_ASIDE_LABEL)};
     size_t count = 0;
     bool has_result = screening->count > 0 && !screening->is_dormant;
     if (has_result && outcome->final.value == EVD_SCREENING_EXCLUDED)
@@ -131,6 +137,10 @@ static void write_result(struct evd_sheet_writer *writer, const struct evd_study
         if (i > 0 && evd_text_equal(cited[i].decision->reason, cited[i - 1].decision->reason)) continue;
         ids.items[ids.count++] = cited[i].decision->reason;
         labels.items[labels.count++] = reason_label(&cited[i]);
+    }
+    if (screening->is_set_aside) {
+        ids = (struct evd_texts){set_aside, 1};
+        labels = (struct evd_texts){set_aside + 1, 1};
     }
     evd_sheet_text(writer, has_result ? evd_name_text(&evd_names_screening_result, outcome->final) : EVD_TEXT(""));
     evd_sheet_list(writer, ids);

@@ -7,6 +7,7 @@
 #include "evidenced/http/server.h"
 #include "evidenced/metrics/integrity.h"
 #include "evidenced/metrics/metrics.h"
+#include "evidenced/metrics/ranking.h"
 #include "evidenced/operation/driver.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/store/store.h"
@@ -78,6 +79,7 @@ struct evd_figures {
     struct evd_histogram *durations;
     struct evd_counter *rejected_tokens, *key_failures;
     struct evd_integrity_metrics integrity;
+    struct evd_ranking_metrics ranking;
     struct reading readings[SOURCE_COUNT];
     time_t begun;
     atomic_bool ready;
@@ -291,6 +293,7 @@ struct evd_figures *evd_figures_new(const struct evd_command *const *commands, s
     declare_tokens(figures);
     evd_lock_metrics_declare(figures->metrics, &figures->runtime);
     evd_integrity_metrics_declare(figures->metrics, &figures->integrity);
+    evd_ranking_metrics_declare(figures->metrics, &figures->ranking);
     declare_sources(figures);
     evd_metrics_seal(figures->metrics);
     return figures;
@@ -338,6 +341,10 @@ void evd_figures_token_rejected(struct evd_figures *figures, size_t refusal) {
 
 void evd_figures_key_refresh_failed(struct evd_figures *figures) {
     evd_counter_add(figures->key_failures, 0, 0, 1);
+}
+
+struct evd_ranking_metrics *evd_figures_ranking(struct evd_figures *figures) {
+    return &figures->ranking;
 }
 
 struct evd_integrity_metrics *evd_figures_integrity(struct evd_figures *figures) {

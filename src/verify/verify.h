@@ -64,7 +64,8 @@ extern const struct evd_verify_part evd_verify_review, evd_verify_merges, evd_ve
 
 extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, evd_verify_search, evd_verify_accounts;
 
-extern const struct evd_verify_part evd_verify_sweeps, evd_verify_inbox, evd_verify_intents, evd_verify_timers;
+extern const struct evd_verify_part evd_verify_sweeps, evd_verify_inbox, evd_verify_intents, evd_verify_timers,
+    evd_verify_rankings;
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
 

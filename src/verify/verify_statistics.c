@@ -17,7 +17,7 @@ static uint64_t checksum_of(const struct evd_stage_totals *totals) {
     const struct evd_extraction_progress *extraction = totals->extraction;
     const int64_t counts[] = {totals->studies,     screening->untouched, screening->pending,    screening->conflict,
                               screening->included, screening->excluded,  extraction->untouched, extraction->in_progress,
-                              extraction->ready,   totals->need_votes};
+                              extraction->ready,   totals->need_votes,   totals->set_aside};
     uint64_t sum = weigh(counts, sizeof counts / sizeof *counts);
     for (size_t i = 0; i < totals->reviewers.count; i++) {
         const struct evd_reviewer_totals *row = &totals->reviewers.items[i];

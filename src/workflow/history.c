@@ -133,11 +133,13 @@ struct evd_position_facts evd_position_facts_at(struct evd_call *call, const str
     if (!evd_study_exists(study) || !evd_study_is_listed_at(call, study, stamp))
         return (struct evd_position_facts){.is_gone = true};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
-    struct evd_position_facts facts = {.is_not_retrieved = is_not_retrieved_at(call, study, stamp)};
+    struct evd_position_facts facts = {.is_not_retrieved = is_not_retrieved_at(call, study, stamp),
+                                       .added_at = study->added_at};
     for (size_t i = 0; i < summary->profiles.count; i++) {
         evd_uuid profile = summary->profiles.items[i].profile;
         const struct evd_screening_outcome *outcome =
             is_in_workflow(workflow, profile) ? evd_outcome_at(call, study, profile, stamp) : NULL;
+        if (outcome != NULL) EVD_LIST_PUT(evd_call_arena(call), facts.voted_under, NULL, &profile);
         int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
         if (result == EVD_SCREENING_INCLUDED) EVD_LIST_PUT(evd_call_arena(call), facts.included_by, NULL, &profile);
         if (result == EVD_SCREENING_EXCLUDED) EVD_LIST_PUT(evd_call_arena(call), facts.excluded_by, NULL, &profile);

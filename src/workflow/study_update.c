@@ -12,6 +12,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/outcomes.h"
+#include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/tasks.h"
 
 enum { USUAL_STAGES = 32 };
@@ -228,6 +229,7 @@ void evd_study_update_write(struct evd_call *call, const struct evd_study_update
     evd_tasks_update(call, update);
     EVD_REPLACE_RECORD(call, study, update->study);
     if (!evd_statistics_are_off(update->workflow)) evd_statistics_record(call, update->before, update->study);
+    evd_ranking_record(call, update->workflow, update->before, update->study);
     for (size_t i = 0; i < update->workflow->count; i++) {
         const struct evd_stage_rules *rules = &update->workflow->stages[i];
         if (!evd_pool_is_indexed(rules)) continue;
@@ -243,6 +245,7 @@ void evd_study_insert(struct evd_call *call, const struct evd_workflow *workflow
     EVD_INSERT_RECORD(call, study, study);
     notify_arrivals(call, workflow, NULL, study);
     if (!evd_statistics_are_off(workflow)) evd_statistics_record(call, NULL, study);
+    evd_ranking_record(call, workflow, NULL, study);
     for (size_t i = 0; i < workflow->count; i++) {
         if (!evd_pool_is_indexed(&workflow->stages[i])) continue;
         struct evd_pool_entry *entry = evd_pool_entry_of(&workflow->stages[i], study, evd_call_arena(call));

@@ -509,7 +509,7 @@ static void pin_files(void) {
     ids.file = id_in(pin(&evd_command_upload_file, ids, person(1), "%PDF-",
                          "get membership 1\nget commandLedger 1\nget study 1\nget studyFile 1\nget fileContent 1\nget "
                          "fileUsage 1\n" TWO_STAGES "get form 1\ninsert commandLedger 1\ninsert studyEvent 1\ninsert "
-                                                    "studyFile 1\nreplace study 1\nreplace fileContent 1\n"),
+                         "studyFile 1\nreplace study 1\nreplace fileContent 1\n"),
                      "id");
     pin_view(&evd_command_list_files, ids, person(1), "get membership 1\nget study 1\nscan studyFile 1\n");
     pin_view(&evd_command_get_file, ids, person(1),
@@ -544,7 +544,7 @@ static bool is_pinned(const struct evd_command *command) {
 
 #define DELETION_READS                                                                                                 \
     "get membership 1\nget commandLedger 1\nget form 1\nget stage 1\nget formDraft 1\nget profile 1\nget stageTotals " \
-    "1\nscan stage 3\nget settingsVersion 3\nget stagePool 3\nget form 1\n"
+    "1\nget ranking 1\nget rankingHead 1\nscan stage 3\nget settingsVersion 3\nget stagePool 3\nget form 1\n"
 #define DELETION_BEGINS                                                                                                \
     "get project 1\nscan study 0\ninsert commandLedger 1\ninsert operation 1\ninsert openOperation 1\ninsert intent "  \
     "1\n"

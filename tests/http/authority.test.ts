@@ -83,6 +83,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['loadExternalData', 'adoptStage', 'listOwnership', 'listExternalWrites']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listExternalIds']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProgress', 'listInbox', 'markRead', 'getMailPreference', 'setMailPreference', 'streamEvents', 'createStreamTicket']],
+  [['admin'], ['getRanking', 'closeScreening', 'reopenScreening']],
   [['admin'], ['rebuildProgress', 'setStatisticsMode', 'getReadiness', 'listImpact']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [
     'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory', 'listCitations',

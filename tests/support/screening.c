@@ -4,6 +4,9 @@
 #include "calls.h"
 #include "extraction.h"
 #include "imports.h"
+#include "publishing.h"
+
+#include "evidenced/domain/ranking.h"
 
 #define SOME_ID    "'11111111-1111-4111-8111-111111111111'"
 #define VOTE       "'profileVersion':1,'decision':'include'"
@@ -115,8 +118,56 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_get_form_agreement, 0, 15, NULL);
 }
 
+/* The fixture has no trainer, so this stores what it would for a new stage with one label. */
+static void store_ranking(const struct run *run, evd_uuid best) {
+    struct evd_arena arena = {.cap_bytes = SIZE_MAX};
+    const struct evd_stage_rules rules = {.workflow = &(struct evd_workflow){0},
+                                          .settings = &(struct evd_settings_version){.stage = run->ids.stage, .seq = 1},
+                                          .profile = BEHIND_READ(run->house, profile, run->ids.profile, &arena)};
+    const struct evd_ranking_candidate candidate = {.study = best};
+    struct evd_ranking ranking = {.base.id = run->ids.stage,
+                                  .trainer = best,
+                                  .fingerprint = evd_ranking_fingerprint(&rules),
+                                  .state = evd_name_of(EVD_RANKING_SIMILARITY),
+                                  .tally = &(struct evd_ranking_tally){.records = 2, .labels = 1}};
+    struct evd_ranking_head head = {.base.id = run->ids.stage,
+                                    .candidates = {(const char *)&candidate, sizeof candidate}};
+    BEHIND_INSERT(run->house, ranking, &ranking);
+    BEHIND_INSERT(run->house, ranking_head, &head);
+    evd_arena_done(&arena);
+}
+
+static void run_ranking(struct house *house, void (*budgeted)(const struct evd_command *)) {
+    struct run run = {.house = house, .budgeted = budgeted, .key = 61000};
+    evd_uuid outer = house->project;
+    house->project = run.ids.project =
+        imports_id(step(&run, &evd_command_create_project, 0, 0, json_of("{'name':'R'}")), "id");
+    step(&run, &evd_command_set_member, 0, 0,
+         json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(1)).text));
+    step(&run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'A'},{'title':'B'}]}"));
+    evd_uuid best =
+        imports_id(&(struct reply){.body = json_array_get(json_object_get(run.last.body, "rows"), 1)}, "studyId");
+    run.ids.profile =
+        imports_id(step(&run, &evd_command_create_profile, 0, 0, json_of("{'name':'P'," DEFINITION "}")), "id");
+    step(&run, &evd_command_publish_profile, 0, 0, json_of("{'baseVersion':1}"));
+    step(&run, &evd_command_create_stage, 0, 0,
+         json_of("{'name':'S','order':'priority','profileId':%s}", quote(run.ids.profile).text));
+    run.ids.stage = imports_id(&run.last, "id");
+    store_ranking(&run, best);
+    step(&run, &evd_command_get_ranking, 0, 7, NULL);
+    step(&run, &evd_command_close_screening, 0, 17, json_of("{'baseVersion':1,'force':true}"));
+    operations_finish(house);
+    step(&run, &evd_command_reopen_screening, 0, 15, json_of("{'baseVersion':2}"));
+    operations_finish(house);
+    ck_assert(evd_uuid_equal(imports_id(step(&run, &evd_command_next_study, 1, 0, json_of("{}")), "study"), best));
+    operations_finish(house);
+    reply_done(&run.last);
+    house->project = outer;
+}
+
 struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct run run = {.house = house, .budgeted = budgeted, .key = 70000};
+    run_ranking(house, budgeted);
     set_up(&run);
     step(&run, &evd_command_open_batch, 0, 13, json_of("{'planVersion':0,'count':1}"));
     run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 17, json_of("{}")), "study");

@@ -19,9 +19,12 @@ enum evd_position {
     EVD_POSITION_EXCLUDED,      /* by any profile on the chain */
     EVD_POSITION_WAITING,       /* a profile on the chain is pending or in conflict */
     EVD_POSITION_NOT_RETRIEVED, /* marked so, where an inclusion is required */
+    EVD_POSITION_SET_ASIDE,     /* screening is closed, and the study was there but never had a vote */
     EVD_POSITION_NOT_OPENED,    /* the stage uses batches, and no batch or grant names the study */
     EVD_POSITION_OPEN
 };
+
+#define EVD_SET_ASIDE_LABEL "Set aside by automation"
 
 enum { EVD_POSITIONS = EVD_POSITION_OPEN + 1 };
 
@@ -33,6 +36,8 @@ struct evd_position_facts {
     bool is_gone, is_not_retrieved;
     struct evd_uuids included_by, excluded_by; /* profiles, by final result */
     struct evd_uuids opened_in;                /* stages, by batch or grant */
+    struct evd_uuids voted_under;              /* profiles; also if the votes were withdrawn or count no longer */
+    int64_t added_at;
 };
 
 /** The facts of a stored study (NULL: gone). Its votes are evaluated under the workflow's profiles as they are now. */
@@ -70,7 +75,7 @@ static inline bool evd_position_counts(enum evd_position position) {
     return position >= EVD_POSITION_NOT_OPENED;
 }
 
-/** `gone`, `excluded`, `waiting`, `notRetrieved`, `notOpened` or `open`. */
+/** `gone`, `excluded`, `waiting`, `notRetrieved`, `setAside`, `notOpened` or `open`. */
 const char *evd_position_name(enum evd_position position);
 
 /**

@@ -128,6 +128,7 @@ static void open_chosen(struct evd_call *call, const struct batch *state, bool n
         }
         evd_study_update_write(call, &state->updates[i]);
     }
+    state->pool->opened_at = evd_stamp_ms(call->stamp);
     EVD_PUT_RECORD(call, stage_pool, state->pool);
     struct evd_pool_event event = {.stage = grant.stage,
                                    .kind = evd_name_of(for_all ? EVD_POOL_BATCH_OPENED : EVD_POOL_GRANTED),

@@ -6,6 +6,7 @@
  * Until the entries are filled under the current definitions, the same walk derives them from the studies index.
  */
 #include "commands/claim/claim.h"
+#include "commands/claim/ranked.h"
 #include "evidenced/domain/standing.h"
 #include "evidenced/domain/task.h"
 
@@ -103,6 +104,13 @@ static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state
     if (evd_outcome_entry_of(code)->retryable) return EVD_EMPTY_UPDATING;
     if (code == EVD_STAGE_COMPLETED) return EVD_EMPTY_STAGE_COMPLETED;
     return code == EVD_AT_CAPACITY ? EVD_EMPTY_ALL_TAKEN : EVD_EMPTY_POOL;
+}
+
+/* Leaves half of the budget to the random walk, which also finds the reason when there is no study. */
+static void search_ranked(struct evd_call *call, struct next *state, struct evd_ranked_walk *walk) {
+    const struct evd_pool_entry *entry;
+    while (state->found == NULL && state->spent < BUDGET / 2 && (entry = evd_ranked_walk_next(call, walk)) != NULL)
+        (void)try_entry(call, state, entry);
 }
 
 /* Of the reasons met in a lap, the highest is reported. A retry comes before reopening a stage. */
@@ -208,12 +216,15 @@ static void next_read(struct evd_call *call) {
     state->workflow = evd_workflow_read(call);
     state->rules = evd_workflow_stage(state->workflow, call->ids.stage);
     if (state->rules == NULL) return;
+    struct evd_ranked_walk *ranked = evd_ranked_walk_new(call, state->rules);
     state->workload = evd_workload_read(call, call->caller, state->rules);
     state->cursor = first_cursor(call, state);
     state->reason = closed_reason(call, state);
     resume_claim(call, state);
     if (state->found != NULL || state->reason != EVD_NONE_OF_empty_reason) return;
     state->needs_fill = evd_pool_needs_fill(call, state->workflow, state->rules);
+    search_ranked(call, state, ranked);
+    if (state->found != NULL) return;
     state->reason = search(call, state) ? (enum evd_empty_reason)state->cursor.reason.value : EVD_EMPTY_SEARCHING;
     const struct evd_next_request *request = call->request;
     if (!request->is_ahead && state->reason >= EVD_EMPTY_ALL_TAKEN && state->reason != EVD_EMPTY_SEARCHING)
@@ -251,6 +262,7 @@ static void next_derive(struct evd_call *call) {
     if (state->found != NULL) {
         receipt.study = state->found->study->base.id;
         receipt.claim = evd_claim_take(call, state->slot, state->found->study, request->page, request->is_ahead);
+        evd_claim_mark_drawn(call, state->slot, state->found->study);
         evd_study_update_write(call, state->found);
     } else {
         receipt.reason = evd_name_of(state->reason);

@@ -13,6 +13,8 @@ struct target {
     struct evd_outcome use; /* what shows without a sweep */
     const struct evd_form_draft *draft;
     const struct evd_stage_totals *totals;
+    const struct evd_ranking *ranking;
+    const struct evd_ranking_head *ranking_head;
 };
 
 static struct evd_outcome in_use(const char *detail) {
@@ -59,6 +61,8 @@ static struct target *target_read(struct evd_call *call, evd_uuid id) {
     struct target *target = EVD_NEW(evd_call_arena(call), struct target);
     EVD_WANT(call, FORM_DRAFT, id, &target->draft);
     EVD_WANT(call, STAGE_TOTALS, id, &target->totals);
+    EVD_WANT(call, RANKING, id, &target->ranking);
+    EVD_WANT(call, RANKING_HEAD, id, &target->ranking_head);
     target->head = evd_head_read(call, id);
     if (target->head == NULL) return target;
     target->workflow = evd_workflow_read(call);
@@ -154,6 +158,8 @@ static bool delete_head(struct evd_call *call, struct evd_phase_step *step) {
     if (head->form != NULL) EVD_DELETE_RECORD(call, form, head->form);
     if (target->draft != NULL) EVD_DELETE_RECORD(call, form_draft, target->draft);
     if (target->totals != NULL) EVD_DELETE_RECORD(call, stage_totals, target->totals);
+    if (target->ranking != NULL) EVD_DELETE_RECORD(call, ranking, target->ranking);
+    if (target->ranking_head != NULL) EVD_DELETE_RECORD(call, ranking_head, target->ranking_head);
     return true;
 }
 

@@ -82,6 +82,7 @@ types:
       complete: False while a recount or a backlog makes the numbers partial. Request them again shortly.
       studies: Studies that are not removed and, if the stage requires it, are included by the earlier profile.
       foldOff: The fold is off, so this request counted the studies.
+      setAside: Studies that were left unscreened when screening was closed. They are not among `studies`.
       screening: Null when the stage has no profile, or with `blindedScreening`.
       blindedScreening: Present when the stage has a profile and the caller is neither an administrator nor a reconciler.
       extraction: Null when the stage has no form, or with `blindedScreening`.

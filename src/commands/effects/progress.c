@@ -68,6 +68,7 @@ static void progress_derive(struct evd_call *call) {
         .complete = state->complete,
         .fold_off = state->fold_off,
         .studies = totals->studies,
+        .set_aside = totals->set_aside,
         .screening = evd_uuid_is_nil(state->rules->settings->profile) ? NULL : totals->screening,
         .extraction = evd_uuid_is_nil(state->rules->settings->form) ? NULL : totals->extraction,
         .reviewers = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_reviewer_progress, totals->reviewers.count), 0}};

@@ -2,6 +2,7 @@
  */
 #include "commands/session/session.h"
 #include "evidenced/domain/blinding.h"
+#include "evidenced/domain/ranking.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/workflow/study_event.h"
 
@@ -153,6 +154,8 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         if (evd_uuid_is_nil(state->decision.previous) && withdrawal != NULL)
             state->decision.previous = withdrawal->decision;
         state->decision.unblinded = evd_screening_was_visible(call->membership, entry_of(state), call->caller);
+        state->decision.drawn_at =
+            evd_ranking_drawn_at(update->study, state->at.rules->profile, call->caller, call->stamp);
     }
     EVD_INSERT_RECORD(call, decision, &state->decision);
     evd_screening_apply(update->study, state->at.rules->profile, &state->decision, evd_call_arena(call));

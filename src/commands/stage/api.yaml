@@ -59,18 +59,19 @@ types:
     members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., unopened: Studies that need reviewers but are in no batch. They do not block., arrivals: "In a `Completed` stage, the studies that entered it afterwards and need reviewers, adjudication or reconciliation.", blockerCount: How many blockers there are., blockers: The first 100.}
   create_stage_request:
     description: A stage and its first settings.
-    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here.}
+    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here., order: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`."}
   stage_page:
     description: One page of stages.
   stage_view:
     description: A stage with its current settings.
-    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here.}
+    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here., order: "The order in which Next offers studies. Left out: `random`.", screeningClosed: The studies that nobody voted on are set aside.}
   stage_settings_request:
     description: "The settings to change."
     members:
       baseVersion: "The stage's `settingsVersion` that the administrator looked at."
       formId: "The form to bind."
       profileId: "The screening profile to bind."
+      order: "The order in which Next offers studies. `priority` needs a profile."
       maxUnfinishedStudies: "How many unfinished studies one reviewer may hold."
       capacity: "The bound form's new target and cap, in every stage that binds it."
       clear: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."

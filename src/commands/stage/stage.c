@@ -3,11 +3,12 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/position.h"
-#include "evidenced/effects/notice.h"
+#include "evidenced/domain/ranking.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/settings.h"
 
 enum { DEFAULT_TIMEOUT_MINUTES = 120, DEFAULT_GRACE_MINUTES = 120 };
 enum { MOST_STAGES = 200 }; /* commands on studies read them all */
@@ -50,6 +51,24 @@ static bool is_being_deleted(const struct evd_profile *profile) {
     return profile != NULL && profile->fence != NULL && profile->fence->kind.value == EVD_OPERATION_DEFINITION_DELETION;
 }
 
+static struct evd_outcome refuse_order(struct evd_call *call, const struct settings_change *change) {
+    const struct evd_settings_version *settings = &change->settings;
+    if (settings->closure != NULL) {
+        if (change->old->profile != change->profile) return evd_invalid(call, "/profileId", EVD_ERROR_SCREENING_CLOSED);
+        if (change->old->required != change->required)
+            return evd_invalid(call, "/requiresInclude", EVD_ERROR_SCREENING_CLOSED);
+        if (!evd_ranking_is_on(settings)) return evd_invalid(call, "/order", EVD_ERROR_SCREENING_CLOSED);
+    }
+    if (!evd_ranking_is_on(settings)) return evd_ok();
+    if (change->profile == NULL) return evd_invalid(call, "/order", EVD_ERROR_STAGE_WITHOUT_PROFILE);
+    size_t others = 0;
+    for (size_t i = 0; i < change->workflow->count; i++)
+        others +=
+            &change->workflow->stages[i] != change->old && evd_ranking_is_on(change->workflow->stages[i].settings);
+    if (others < EVD_RANKED_STAGES) return evd_ok();
+    return evd_size_exceeded(evd_call_arena(call), EVD_RANKED_STAGES, "stages with priority order in a project");
+}
+
 static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {
     const struct evd_settings_version *settings = &change->settings;
     if (!evd_uuid_is_nil(settings->form) && change->form == NULL)
@@ -59,6 +78,8 @@ static struct evd_outcome refuse_bindings(struct evd_call *call, const struct se
     if (!evd_uuid_is_nil(settings->requires_include) && change->required == NULL)
         return evd_invalid(call, "/requiresInclude", EVD_ERROR_UNKNOWN_PROFILE);
     if (makes_cycle(call, change)) return evd_invalid(call, "/requiresInclude", EVD_ERROR_REQUIRES_ITSELF);
+    struct evd_outcome order = refuse_order(call, change);
+    if (order.code != EVD_OK) return order;
     if (is_completing(call, change, settings->form) || is_completing(call, change, settings->profile))
         return evd_outcome_of(EVD_FENCED);
     if (is_being_deleted(change->profile) || is_being_deleted(change->required)) return evd_outcome_of(EVD_FENCED);
@@ -108,6 +129,7 @@ static void create_read(struct evd_call *call) {
         .profile = request->profile,
         .requires_include = request->requires_include,
         .max_unfinished = request->max_unfinished,
+        .order = request->order,
         .session_timeout_minutes = given_or(request->session_timeout_minutes, DEFAULT_TIMEOUT_MINUTES),
         .suspended_grace_minutes = given_or(request->suspended_grace_minutes, DEFAULT_GRACE_MINUTES)};
     want_bindings(call, change);
@@ -181,6 +203,7 @@ static void publish_read(struct evd_call *call) {
     if (!evd_uuid_is_nil(request->form)) settings->form = request->form;
     if (!evd_uuid_is_nil(request->profile)) settings->profile = request->profile;
     if (!evd_uuid_is_nil(request->requires_include)) settings->requires_include = request->requires_include;
+    if (request->order.value != EVD_NONE_OF_screening_order) settings->order = request->order;
     settings->max_unfinished = given_or(request->max_unfinished, settings->max_unfinished);
     settings->session_timeout_minutes = given_or(request->session_timeout_minutes, settings->session_timeout_minutes);
     settings->suspended_grace_minutes = given_or(request->suspended_grace_minutes, settings->suspended_grace_minutes);
@@ -204,38 +227,21 @@ static struct evd_outcome refuse_capacity(struct evd_call *call, const struct se
 static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct evd_stage_settings_request *request = call->request;
     const struct settings_change *change = call->state;
-    if (change->old == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    const struct evd_stage *stage = change->old->stage;
-    if (stage->fence != NULL) return evd_outcome_of(EVD_FENCED);
-    if (stage->status.value == EVD_STAGE_STATUS_COMPLETED && !call->approved)
-        return (struct evd_outcome){.code = EVD_STAGE_COMPLETED,
-                                    .detail =
-                                        EVD_TEXT("This stage is completed. Reopen it, or send a change request.")};
-    if (stage->settings_seq != request->base_version)
-        return evd_stale_number(call, "settings", request->base_version, stage->settings_seq);
+    struct evd_outcome outcome = evd_settings_refuse(call, change->old, request->base_version);
+    if (outcome.code != EVD_OK) return outcome;
     if (change->clears_unknown_member) return evd_invalid(call, "/clear", EVD_ERROR_NOT_CLEARABLE);
-    struct evd_outcome outcome = evd_bulk_lock_refuse_project(call);
+    outcome = evd_bulk_lock_refuse_project(call);
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
     if (outcome.code == EVD_OK)
-        outcome = evd_chain_refuse_gap(call, change->workflow, stage->base.id, &change->settings);
+        outcome = evd_chain_refuse_gap(call, change->workflow, change->settings.stage, &change->settings);
     return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
 }
 
 static void publish_derive(struct evd_call *call) {
     const struct evd_stage_settings_request *request = call->request;
     struct settings_change *change = call->state;
-    struct evd_stage *stage = EVD_CHANGE(call, stage, change->old->stage);
-    const struct evd_operation *operation = evd_reevaluation_begin(call, stage->base.id);
-    stage->settings_seq = change->settings.seq;
-    stage->fence = evd_fence_new(call, operation);
-    EVD_REPLACE_RECORD(call, stage, stage);
     write_settings(call, change, request->capacity);
-    evd_definition_event_write(
-        call, &stage->base, EVD_EVENT_SETTINGS_PUBLISHED,
-        (struct evd_definition_event){.operation = operation->base.id, .seq = stage->settings_seq});
-    evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id},
-                       EVD_CAN_EXTRACT);
-    evd_receipt_of_operation(call, operation);
+    evd_settings_activate(call, change->old->stage, (struct evd_text){0});
 }
 
 const struct evd_command evd_command_publish_stage_settings = {

@@ -17,6 +17,8 @@ static struct evd_stage_view view_of(const struct evd_stage *stage, const struct
     view.profile = settings->profile;
     view.requires_include = settings->requires_include;
     view.max_unfinished = settings->max_unfinished;
+    view.order = settings->order;
+    view.is_screening_closed = settings->closure != NULL;
     view.session_timeout_minutes = settings->session_timeout_minutes;
     view.suspended_grace_minutes = settings->suspended_grace_minutes;
     return view;

@@ -1,0 +1,77 @@
+#include "commands/claim/ranked.h"
+
+#include "evidenced/domain/ranking.h"
+
+enum { FIRST_PAGE = 4, LARGEST_PAGE = 64, SPREAD = 16 };
+
+struct evd_ranked_walk {
+    const struct evd_stage_rules *rules;
+    const struct evd_ranking_head *head;
+    size_t passed;   /* candidates of the head */
+    size_t deferred; /* of the caller's first candidates, so many are left to others */
+    const struct evd_pool_entry *entries[LARGEST_PAGE];
+    size_t at, count, limit;
+};
+
+struct evd_ranked_walk *evd_ranked_walk_new(struct evd_call *call, const struct evd_stage_rules *rules) {
+    if (!evd_ranking_is_on(rules->settings)) return NULL;
+    struct evd_ranked_walk *walk = EVD_NEW(evd_call_arena(call), struct evd_ranked_walk);
+    *walk = (struct evd_ranked_walk){.rules = rules, .limit = FIRST_PAGE};
+    /* A reviewer who lost a race starts lower down; otherwise all losers would meet on the next study. */
+    if (call->attempts_charged > 0)
+        walk->deferred =
+            evd_made_id("rankedWalk", call->caller, call->command_id, call->attempts_charged).bytes[0] % SPREAD;
+    EVD_WANT(call, RANKING_HEAD, rules->settings->stage, &walk->head);
+    return walk;
+}
+
+/* False at the end of the head. */
+static bool next_candidate(const struct evd_call *call, struct evd_ranked_walk *walk, evd_uuid *ret_study) {
+    const struct evd_next_request *request = call->request;
+    struct evd_ranking_candidate candidate;
+    while (walk->head != NULL && walk->passed < walk->head->candidates.size_bytes / sizeof candidate) {
+        memcpy(&candidate, walk->head->candidates.bytes + walk->passed++ * sizeof candidate, sizeof candidate);
+        if (!request->include_skipped && evd_uuid_equal(candidate.not_for, call->caller)) continue;
+        if (walk->deferred == 0) {
+            *ret_study = candidate.study;
+            return true;
+        }
+        walk->deferred--;
+    }
+    return false;
+}
+
+static void read_page(struct evd_call *call, struct evd_ranked_walk *walk) {
+    const struct evd_study *studies[LARGEST_PAGE];
+    bool is_filled = evd_pool_is_filled(walk->rules);
+    evd_uuid study;
+    evd_reader_fetch(call);
+    for (walk->at = walk->count = 0; walk->count < walk->limit && next_candidate(call, walk, &study); walk->count++) {
+        if (is_filled)
+            EVD_WANT(call, POOL_ENTRY, evd_pool_entry_id(walk->rules->settings->stage, study),
+                     &walk->entries[walk->count]);
+        else
+            EVD_WANT(call, STUDY, study, &studies[walk->count]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < walk->count && !is_filled; i++)
+        walk->entries[i] = studies[i] == NULL ? NULL : evd_pool_entry_of(walk->rules, studies[i], evd_call_arena(call));
+    if (walk->limit < LARGEST_PAGE) walk->limit *= 4;
+}
+
+const struct evd_pool_entry *evd_ranked_walk_next(struct evd_call *call, struct evd_ranked_walk *walk) {
+    while (walk != NULL) {
+        if (walk->at == walk->count) read_page(call, walk);
+        if (walk->count == 0) break;
+        const struct evd_pool_entry *entry = walk->entries[walk->at++];
+        if (entry != NULL) return entry;
+    }
+    return NULL;
+}
+
+void evd_claim_mark_drawn(struct evd_call *call, struct evd_slot slot, struct evd_study *study) {
+    if (slot.kind != EVD_SLOT_PROFILE || !evd_ranking_is_on(slot.rules->settings)) return;
+    struct evd_claim claim = *evd_claim_find(study, evd_slot_scope(slot), call->caller);
+    claim.is_drawn |= claim.claimed_at == call->now_ms; /* an older claim was only resumed */
+    evd_claim_put(study, &claim, evd_call_arena(call));
+}

@@ -1,0 +1,155 @@
+// Priority screening, from the first vote to the PRISMA flow.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { until } from './locks/cluster.js';
+import { newKey, type Caller } from './support/caller.js';
+import { parseRecords } from './support/csv.js';
+import { Daemon } from './support/daemon.js';
+import { expectFlow } from './support/flow.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { expireDaemons } from './support/mongodb.js';
+import { ranked, screenNext } from './support/ranking.js';
+import { Review } from './support/review.js';
+import { Screening, body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+/** The first six studies are relevant. The project's name matches only three; the others are found through them. */
+async function setUp(mode: 'single' | 'dual', count: number, on = daemon) {
+  const review = await Review.create(on, 'Aspirin units');
+  const relevant = ['Aspirin after stroke', 'Aspirin and stroke 脑卒中', 'Stroke units', 'Stroke care', '脑卒中的治疗', '脑卒中研究'];
+  await review.addStudies(Array.from({ length: count }, (_, i) => ({ title: relevant[i] ?? `Knee surgery n${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode } }, { order: 'priority' });
+  const includes = (study: string) => review.studies.indexOf(study) < relevant.length;
+  const screen = async (reviewer: Caller, times: number) => {
+    const seen = [];
+    while (seen.length < times) seen.push(await ranked(screening).then(() => screenNext(screening, reviewer, includes)));
+    return seen;
+  };
+  return { review, screening, screen, admin: review.admin, ada: await review.member('reviewer') };
+}
+
+test('inclusions come first, the test allows stopping, and every reader agrees on what is set aside', async () => {
+  const { review, screening, screen, admin, ada } = await setUp('single', 40), { path } = screening;
+  assert.equal((await ranked(screening)).state, 'similarity');
+  await admin.refused('Refused', 'POST', `${path}/ranking/close`, { body: { baseVersion: 1, force: true } });
+  await body(screening.decide(ada, review.studies[39]!, 'exclude'));
+  assert.deepEqual((await screen(ada, 6)).sort(), review.studies.slice(0, 6).sort());
+  assert.match((await ranked(screening)).stopping!.statement, /^Keep screening/);
+  await until('the ranking of the filled pool', async () =>
+    (await admin.post(`${path}/ranking/close`, { baseVersion: 1 })).problem.outcome === 'Refused');
+  await admin.refused('ValidationFailed', 'GET', `${path}/ranking?recallTarget=95`);
+  await admin.refused('NotFound', 'GET', `${review.path}/stages/${newKey()}/ranking`);
+
+  await screen(ada, 15);
+  const open = await ranked(screening, '?recallTarget=0.55');
+  assert.deepEqual([open.state, open.records, open.labels, open.trainedOn, open.included, open.notDrawn], ['trained', 40, 22, 22, 6, 1]);
+  assert.deepEqual([open.curve[1], open.curve[7], open.curve.at(-1)], [{ screened: 1, included: 0 }, { screened: 7, included: 6 }, { screened: 22, included: 6 }]);
+  assert.equal(open.stopping!.p, (18 * 17 * 16 * 15 * 14 / (33 * 32 * 31 * 30 * 29)).toPrecision(10)); // five missed, none in a tail of 15
+  assert.equal(open.stopping!.statement, 'If you stop now, recall is at least 55%, with 95% confidence.');
+
+  const claimed = (await screening.next(ada)).study!;
+  await body(admin.finish(`${path}/ranking/close`, { body: { baseVersion: 1, recallTarget: '0.55' } }));
+  const closed = await ranked(screening);
+  assert.deepEqual([closed.closure!.targetMet, closed.closure!.p, closed.closure!.setAside], [true, open.stopping!.p, 18]);
+  assert.match(closed.methods!, /stopped after 22 of 40 records, when .* at least 55% with 95% confidence \(p = 0\.0361\)\. .*\(n = 18\)/);
+  assert.equal((await screening.next(ada)).reason, 'poolEmpty');
+  assert.match((await screening.decide(ada, claimed, 'include')).problem.detail, /set aside/);
+  const progress = await body(admin.get(`${path}/progress`)), readiness = await body(admin.get(`${path}/readiness`));
+  assert.deepEqual([progress.studies, progress.setAside, progress.screening.untouched, readiness.ready, readiness.belowTarget], [22, 18, 0, true, 0]);
+  assert.equal((await expectFlow(review, { 'excluded_automatic/Set aside by automation': 18, dbr_awaiting_screening: 0, records_screened: 22 })).complete, true);
+  const setAside = async (query = '') => parseRecords((await admin.get(`${review.path}/exports/screening.csv${query}`)).text)
+    .filter(row => row['Criteria/reasons'] === 'setAside').length;
+  assert.equal(await setAside(), 18);
+  assert.equal((await body(admin.get(`${path}/studies/${claimed}/pool-history`))).items.at(-1).inPool, false);
+  await admin.refused('ValidationFailed', 'POST', `${path}/settings`, { body: { baseVersion: 2, order: 'random' } });
+  await admin.refused('StaleBase', 'POST', `${path}/ranking/reopen`, { body: { baseVersion: 1 } });
+  await verified(review);
+
+  await review.addStudies([{ title: 'A later search' }]);
+  await expectFlow(review, { excluded_automatic: 18, dbr_awaiting_screening: 1 });
+  const later = await ranked(screening, '?recallTarget=0.55');
+  assert.deepEqual([later.records, later.stopping!.pSinceArrival, later.stopping!.canStop], [41, '1', false]);
+  assert.deepEqual(await screen(ada, 1), [review.studies.at(-1)]);
+
+  const token = `${dataOf(daemon)}/token`, run = (verb: string, ...more: string[]) =>
+    ctl(['stage', verb, screening.stage, ...more, '--project', review.project, '--server', daemon.api, '--token-file', token]);
+  writeFileSync(token, admin.token, { mode: 0o600 });
+  assert.match(run('reopen-screening'), /succeeded/);
+  await expectFlow(review, { excluded_automatic: 0, dbr_awaiting_screening: 18 });
+  assert.deepEqual([await setAside(), (await body(admin.get(`${path}/progress`))).studies], [0, 41]);
+  await ranked(screening);
+  assert.match(run('close-screening', '--force'), /succeeded/);
+  assert.match(run('ranking'), /although .* did not indicate a recall of at least 95%/);
+  assert.match(run('ranking', '--curve'), /23 +6\n$/);
+  await body(admin.finish(`${path}/complete`, { body: {} }));
+  await admin.refused('StageCompleted', 'POST', `${path}/ranking/reopen`, { body: { baseVersion: 4 } });
+  await verified(review);
+});
+
+test('second votes keep up, and the labels follow corrections, removals, republication and a crash', async () => {
+  const { review, screening, screen, admin, ada } = await setUp('dual', 30), ben = await review.member('reviewer');
+  const counts = async () => { const { records, labels, included, undecided, notDrawn } = await ranked(screening); return [records, labels, included, undecided, notDrawn]; };
+  const first = await screen(ada, 3);
+  assert.deepEqual(await counts(), [30, 3, 3, 3, 0]);
+  await daemon.kill();
+  if (daemon.store !== 'embedded') await expireDaemons(daemon.store);
+  await daemon.restart();
+  assert.deepEqual((await screen(ben, 3)).sort(), [...first].sort());
+  assert.deepEqual(await counts(), [30, 3, 3, 0, 0]);
+  for (const reviewer of [ada, ben])
+    await body(screening.decide(reviewer, first[0]!, 'exclude', { baseDecision: (await screening.read(reviewer, first[0]!)).own!.id }));
+  await body(admin.post(`${review.path}/studies/${first[1]}/remove`, { reason: 'Retracted' }));
+  assert.deepEqual(await counts(), [29, 2, 1, 0, 0]);
+  const team = [ada, ben, ...await Promise.all([1, 2, 3, 4].map(() => review.member('reviewer')))];
+  assert.ok((await Promise.all(team.map(reviewer => screening.next(reviewer)))).every(({ study }) => study !== null));
+  await verified(review);
+
+  await ranked(screening);
+  await body(admin.finish(`${screening.path}/ranking/close`, { body: { baseVersion: 1, force: true } }));
+  const profile = `${review.path}/profiles/${screening.profile}`;
+  const edited = await body(admin.post(`${profile}/draft`, { baseVersion: (await body(admin.get(profile))).version, definition: { criteria: 'Other', agreement: { mode: 'dual' } } }));
+  await body(admin.finish(`${profile}/publications`, { body: { baseVersion: edited.version, policy: { completed: 'notCounted' } } }));
+  await until('the new criteria', async () => (await ranked(screening)).closure!.outdated);
+  assert.deepEqual(await counts(), [29, 0, 0, 0, 0]);
+  await expectFlow(review, { excluded_automatic: 27, dbr_awaiting_screening: 2 });
+  await verified(review);
+});
+
+test('the order is a setting, and past the memory budget it is random and says so', async t => {
+  const small = await Daemon.start({ 'ranking-memory-mib': '1' });
+  t.after(() => small.done());
+  const review = await Review.ready(small), { admin } = review, ada = await review.member('reviewer');
+  await review.addStudies(Array.from({ length: 30 }, (_, i) => ({ title: `Long ${i}`, abstract: Array.from({ length: 1000 }, (_, at) => `w${i}x${at}`).join(' ') })));
+  await admin.refused('ValidationFailed', 'POST', `${review.path}/stages`, { body: { name: 'No profile', order: 'priority' } });
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await screenNext(screening, ada, () => true);
+  assert.deepEqual([(await ranked(screening)).state, (await ranked(screening)).methods], ['off', null]);
+  await body(admin.finish(`${screening.path}/settings`, { body: { baseVersion: 1, order: 'priority' } }));
+  await screenNext(screening, ada, () => false);
+  const { state, labels, notDrawn } = await ranked(screening);
+  assert.deepEqual([state, labels, notDrawn], ['overBudget', 2, 1]);
+  await until('the metric', async () => (await (await fetch(`${small.admin}/metrics`)).text()).includes('evidenced_ranking_stages{state="over_budget"} 1\n'));
+
+  const unused = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });
+  await ranked(unused);
+  assert.equal((await admin.ask('DELETE', unused.path, { headers: { Prefer: 'wait=30' } })).json.status, 'succeeded');
+  await verified(review);
+});
+
+test('another daemon takes over from one that died', { skip: process.env['EVIDENCED_TEST_STORE'] !== 'mongodb' && 'needs MongoDB' }, async t => {
+  const one = await Daemon.start(), { review, screening, screen, admin, ada } = await setUp('single', 20, one);
+  await screen(ada, 1);
+  const two = await one.beside();
+  t.after(() => two.done().then(() => one.done()));
+  for (const caller of [ada, admin]) caller.moveTo(two);
+  await screen(ada, 2);
+  await one.kill();
+  await screen(ada, 2);
+  assert.equal((await ranked(screening)).labels, 5);
+  await verified(review);
+});
