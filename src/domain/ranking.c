@@ -118,7 +118,7 @@ struct evd_ranking_tally *evd_ranking_tally_of(const struct evd_ranking_row *row
     }
     size_t size_bytes = ((size_t)tally->drawn + CHAR_BIT - 1) / CHAR_BIT;
     uint8_t *bits = EVD_NEW_ARRAY(arena, uint8_t, size_bytes + 1);
-    qsort((void *)drawn, (size_t)tally->drawn, sizeof *drawn, by_draw);
+    qsort((void *)drawn, (size_t)tally->drawn, sizeof(row_pointer), by_draw);
     for (size_t i = 0; i < (size_t)tally->drawn; i++) {
         if (drawn[i]->label == EVD_LABEL_INCLUDED) bits[i / CHAR_BIT] |= 1U << (i % CHAR_BIT);
         tally->drawn_since_arrival += evd_stamp_ms(drawn[i]->drawn_at) >= arrived_at;
@@ -173,7 +173,7 @@ struct evd_text evd_ranking_candidates(const struct evd_ranking_row *rows, size_
     for (size_t i = 0; i < count; i++)
         if (rows[i].is_offered) select_row(evd_ranking_row_is_new(&rows[i]) ? &best : &started, &rows[i]);
     /* In the order of drawing, the studies after an inclusion would resemble it and reveal the vote. */
-    qsort((void *)started.rows, started.count, sizeof *started.rows, by_random_key);
+    qsort((void *)started.rows, started.count, sizeof(row_pointer), by_random_key);
     size_t total = started.count + best.count;
     struct evd_ranking_candidate *candidates = EVD_NEW_ARRAY(arena, struct evd_ranking_candidate, total + 1);
     for (size_t i = 0; i < total; i++) {

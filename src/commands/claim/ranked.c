@@ -17,8 +17,8 @@ struct evd_ranked_walk *evd_ranked_walk_new(struct evd_call *call, const struct 
     if (!evd_ranking_is_on(rules->settings)) return NULL;
     struct evd_ranked_walk *walk = EVD_NEW(evd_call_arena(call), struct evd_ranked_walk);
     *walk = (struct evd_ranked_walk){.rules = rules, .limit = FIRST_PAGE};
-    /* A reviewer who lost a race starts lower down; otherwise all losers would meet on the next study. */
-    if (call->attempts_charged > 0)
+    /* One conflict may be with a background write. After two, start lower down, or the losers would keep meeting. */
+    if (call->attempts_charged > 1)
         walk->deferred =
             evd_made_id("rankedWalk", call->caller, call->command_id, call->attempts_charged).bytes[0] % SPREAD;
     EVD_WANT(call, RANKING_HEAD, rules->settings->stage, &walk->head);
