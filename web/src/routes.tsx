@@ -21,6 +21,7 @@ import { RaiseQueryPage } from './leading/raise-query';
 import { RequestChangePage } from './leading/request-change';
 import { RetrievalPage } from './leading/retrieval';
 import { StagePage } from './leading/stage-page';
+import { StoppingPage } from './ranking/stopping-page';
 import { ComparePage } from './reconcile/compare';
 import { AdjudicatePage, ConflictsPage } from './reconcile/conflicts';
 import { ExtractPage } from './review/extract';
@@ -92,6 +93,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'stages', page: StagesPage, label: 'Stages' },
       { path: 'stages/:stage', page: StagePage, parent: 'stages' },
       { path: 'new-stage', page: NewStagePage, parent: 'stages' },
+      { path: 'stopping/:stage', page: StoppingPage, parent: 'stages' },
       { path: 'team', page: TeamPage, label: 'Team' },
       { path: 'settings', page: SettingsPage, label: 'Settings' },
     ],

@@ -115,6 +115,11 @@ function StageCard({ stage, members }: Props) {
           ) : (
             <Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>
           )}
+          {stage.order === 'priority' && (
+            <a class="button" href={link('stopping', stage.id)}>
+              {stage.screeningClosed ? 'Screening is closed' : 'When to stop'}
+            </a>
+          )}
           <a class="button" href={link('stages', stage.id)}>
             Settings and batches
           </a>

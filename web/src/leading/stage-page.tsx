@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { DeleteButton } from '../admin/delete-button';
 import { useProject } from '../context';
+import { OrderCard } from '../ranking/order-card';
 import { useNavigate } from '../ui/hooks';
 import { Card, Note, Page } from '../ui/layout';
 import { Batches } from './batches';
@@ -30,6 +31,7 @@ export function StagePage({ stage }: { stage: Schemas['StageView'] }) {
           onRename={(request) => api.post('/stages/{stage}/name', ids, request).then(refresh)}
         />
       </Card>
+      <OrderCard stage={stage} />
       {stage.status === 'Completed' ? (
         <Note>
           <span class="grow">This stage is completed, so its settings cannot change.</span>

@@ -1,0 +1,34 @@
+// A review lead turns priority screening on, reads the stopping test, and closes and reopens screening.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Daemon } from '../http/support/daemon.js';
+import { ranked, screenNext } from '../http/support/ranking.js';
+import { Review } from '../http/support/review.js';
+import { Screening } from '../http/support/screening.js';
+import { audit, click, faults, launch, newProfile, sees, skip } from './browser.js';
+
+test('screening stops by the test, and can be reopened', { skip }, async t => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+  t.after(() => Promise.all([browser.close(), daemon.done()]));
+  const review = await Review.create(daemon, 'Stroke'), ada = await review.member('reviewer');
+  await review.addStudies(Array.from({ length: 30 }, (_, i) => ({ title: i < 8 ? `Stroke n${i}` : `Knee n${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  const page = await newProfile(browser);
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/stages/${screening.stage}?token=${review.admin.token}`);
+  await page.getByLabel('Which studies come first').selectOption('Likely inclusions first');
+  await click(page, 'Save the order');
+  await click(page, 'Inclusions found, and when to stop');
+  await ranked(screening);
+  for (let votes = 0; votes < 22; votes++) await screenNext(screening, ada, study => review.studies.indexOf(study) < 8);
+  await ranked(screening);
+
+  await sees(page, 'Keep screening');
+  await page.getByLabel('Recall target').selectOption('80%');
+  await sees(page, /recall is at least 80%, with 95% confidence.*saves you 8 studies, 26%/);
+  await audit(page, 'stopping');
+  await click(page, 'Close screening');
+  await sees(page, 'Screening stopped after 22 of 30 records');
+  await click(page, 'Reopen screening');
+  await sees(page, 'Can you stop?');
+  assert.deepEqual(faults, []);
+});
