@@ -65,6 +65,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   const setAside = async (query = '') => parseRecords((await admin.get(`${review.path}/exports/screening.csv${query}`)).text)
     .filter(row => row['Criteria/reasons'] === 'setAside').length;
   assert.equal(await setAside(), 18);
+  const asOf = (await admin.get(`${review.path}/exports/screening.csv`)).headers.get('as-of');
   assert.equal((await body(admin.get(`${path}/studies/${claimed}/pool-history`))).items.at(-1).inPool, false);
   await admin.refused('ValidationFailed', 'POST', `${path}/settings`, { body: { baseVersion: 2, order: 'random' } });
   await admin.refused('StaleBase', 'POST', `${path}/ranking/reopen`, { body: { baseVersion: 1 } });
@@ -82,6 +83,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   assert.match(run('reopen-screening'), /succeeded/);
   await expectFlow(review, { excluded_automatic: 0, dbr_awaiting_screening: 18 });
   assert.deepEqual([await setAside(), (await body(admin.get(`${path}/progress`))).studies], [0, 41]);
+  assert.equal(await setAside(`?asOf=${asOf}`), 18);
   await ranked(screening);
   assert.match(run('close-screening', '--force'), /succeeded/);
   assert.match(run('ranking'), /although .* did not indicate a recall of at least 95%/);
