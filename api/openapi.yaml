@@ -27389,6 +27389,254 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/quotes.csv:
+    get:
+      operationId: exportQuotes
+      tags:
+        - Exports
+      summary: Export the quotes of answers
+      description: |-
+        One row for each quote of an answer in `answers-long.csv`, with the answer's value and the quote's page, text and file digest.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: gold
+          in: query
+          description: Export the current gold of each study instead of the reviewers' answers.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: idsOnly
+          in: query
+          description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: names
+          in: query
+          description: Add the reviewers' current names. An erased or unset name is empty.
+          schema:
+            type: boolean
+            default: false
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 2
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "study/id,answer/question,answer/value,quote/page,quote/text\r
+
+                8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,n,120,3,We randomised 120 adults."
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportQuotes
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/exclusion-quotes.csv:
+    get:
+      operationId: exportExclusionQuotes
+      tags:
+        - Exports
+      summary: Export the quotes of exclusions
+      description: |-
+        One row for each quote of a decision in `decisions.csv`, with the reason and the quote's page, text and file digest.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: idsOnly
+          in: query
+          description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: names
+          in: query
+          description: Add the reviewers' current names. An erased or unset name is empty.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "study/id,kind,reason,quote/page,quote/text\r
+
+                8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,vote,population,2,All were children."
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportExclusionQuotes
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/exports/results.csv:
     get:
       operationId: exportResultsCsv
@@ -28800,6 +29048,14 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Free text.
+        quotes:
+          type:
+            - array
+            - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/QuoteInput"
+          description: Passages of the full text that support the answer or exclusion.
         profileVersion:
           type: integer
           format: int64
@@ -28863,6 +29119,14 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Free text.
+        quotes:
+          type:
+            - array
+            - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/QuoteInput"
+          description: Passages of the full text that support the answer or exclusion.
         profileVersion:
           type: integer
           format: int64
@@ -29249,6 +29513,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
         baseRevision:
           type:
             - string
@@ -29287,6 +29557,14 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type:
+            - array
+            - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/QuoteInput"
+          description: Passages of the full text that support the answer or exclusion.
         baseRevision:
           type:
             - string
@@ -29423,6 +29701,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
     AnswerRevisionViewOrNull:
       type:
         - object
@@ -29444,6 +29728,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
     AnswerValue:
       description: "An answer: a string (text, decimal, date, an option, an instance's name), a whole number, true or false, a
         list of options or of unit instances, or a series."
@@ -29495,6 +29785,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
         revision:
           type: string
           format: uuid
@@ -30336,6 +30632,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
     Capacity:
       type: object
       description: Reviewers per study for a form.
@@ -31460,6 +31762,14 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Free text.
+        quotes:
+          type:
+            - array
+            - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/QuoteInput"
+          description: Passages of the full text that support the answer or exclusion.
         profileVersion:
           type: integer
           format: int64
@@ -31519,6 +31829,14 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Free text.
+        quotes:
+          type:
+            - array
+            - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/QuoteInput"
+          description: Passages of the full text that support the answer or exclusion.
         profileVersion:
           type: integer
           format: int64
@@ -31644,6 +31962,12 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Free text.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
         profileVersion:
           type: integer
           format: int64
@@ -31726,6 +32050,12 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Free text.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
         profileVersion:
           type: integer
           format: int64
@@ -32831,6 +33161,8 @@ components:
         - `brokenReference`: The answer refers to an instance that does not exist.
         - `repeatedTime`: The series has two points with the same time.
         - `negativeError`: The error of an average cannot be negative.
+        - `malformedDigest`: A quote names its file by SHA-256, in 64 lower-case hexadecimal digits.
+        - `outsidePage`: A rectangle of this quote extends past the edge of the page.
         - `required`: This question must be answered.
         - `notApplicable`: The parent question's answer hides this question; withdraw this answer.
         - `belowMin`: The answer is smaller than the question allows.
@@ -32838,6 +33170,7 @@ components:
         - `reviewerCount`: The majority mode needs a number of reviewers, and no other mode takes one.
         - `reasonRequired`: This profile requires a reason for an exclusion.
         - `reasonNotAllowed`: Only an exclusion has a reason.
+        - `quotesNotAllowed`: Only an exclusion has quotes.
         - `unsureNotAllowed`: Only an inclusion can be unsure.
         - `unknownReason`: The profile does not offer this reason here.
         - `unknownProfileVersion`: The profile has no such published version.
@@ -32999,6 +33332,8 @@ components:
         - brokenReference
         - repeatedTime
         - negativeError
+        - malformedDigest
+        - outsidePage
         - required
         - notApplicable
         - belowMin
@@ -33006,6 +33341,7 @@ components:
         - reviewerCount
         - reasonRequired
         - reasonNotAllowed
+        - quotesNotAllowed
         - unsureNotAllowed
         - unknownReason
         - unknownProfileVersion
@@ -33197,6 +33533,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
         revision:
           type: string
           format: uuid
@@ -34931,6 +35273,12 @@ components:
           maxLength: 80000
           x-max-bytes: 80000
           description: A note on the answer.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Passages of the full text that support the answer or exclusion.
         revision:
           type: string
           format: uuid
@@ -39301,6 +39649,69 @@ components:
             x-max-bytes: 100
           description: Option ids, `true` or `false`. If empty, any answer to the parent question matches.
       additionalProperties: false
+    Quote:
+      type: object
+      description: A passage of a full text. It is kept when its file is deleted.
+      required:
+        - sha256
+        - page
+        - text
+      properties:
+        sha256:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: The file's `sha256`.
+        page:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 100000
+          description: The page's position in the file, from 1.
+        text:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The passage.
+        rectangles:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/Rectangle"
+          description: Where it is on the page.
+    QuoteInput:
+      type: object
+      description: A passage of a full text. It is kept when its file is deleted.
+      required:
+        - sha256
+        - page
+        - text
+      properties:
+        sha256:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: The file's `sha256`.
+        page:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 100000
+          description: The page's position in the file, from 1.
+        text:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The passage.
+        rectangles:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/RectangleInput"
+          description: Where it is on the page.
+      additionalProperties: false
     RaiseQueryRequest:
       type: object
       description: A new query.
@@ -39639,6 +40050,73 @@ components:
           format: int64
           minimum: 1
           description: The record's version after this.
+    Rectangle:
+      type: object
+      description: A part of a page, in ten-thousandths of its unrotated width and height.
+      required:
+        - x
+        - y
+        - width
+        - height
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+        width:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: Its width.
+        height:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: Its height.
+    RectangleInput:
+      type: object
+      description: A part of a page, in ten-thousandths of its unrotated width and height.
+      required:
+        - x
+        - y
+        - width
+        - height
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+        width:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: Its width.
+        height:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: Its height.
+      additionalProperties: false
     RefusalReason:
       type: string
       description: The rule that refused the request.
@@ -41708,6 +42186,11 @@ components:
             notes:
               type: string
               description: The answer's note.
+            quotes:
+              type: array
+              description: The answer's quotes.
+              items:
+                $ref: "#/components/schemas/Quote"
         current:
           type:
             - object
@@ -41726,6 +42209,11 @@ components:
             notes:
               type: string
               description: The answer's note.
+            quotes:
+              type: array
+              description: The answer's quotes.
+              items:
+                $ref: "#/components/schemas/Quote"
     StaleAutosave:
       type: object
       description: The session has a newer version. Another tab saved the session. The changes are stored as a conflict copy.

@@ -222,6 +222,7 @@ members:
   publishedAt: When it was published.
   publishedVersion: The newest published version, counted from 1; null before the first.
   publishedVersionId: That version's id; null before the first.
+  quotes: Passages of the full text that support the answer or exclusion.
   versionIds: The ids of the published versions, version 1 first. Left out in lists.
   qualifying: Completed sessions that count towards the target.
   question: The question's id.
@@ -297,6 +298,16 @@ members:
   versions: "Versions of sessions."
 
 types:
+  quote:
+    description: A passage of a full text. It is kept when its file is deleted.
+    members:
+      sha256: The file's `sha256`.
+      page: The page's position in the file, from 1.
+      text: The passage.
+      rectangles: Where it is on the page.
+  rectangle:
+    description: A part of a page, in ten-thousandths of its unrotated width and height.
+    members: {x: From the left edge., y: From the top edge., width: Its width., height: Its height.}
   record_receipt:
     description: The created or changed record.
     members: {version: The record's version after this.}
@@ -648,6 +659,7 @@ schemas:
           baseRevision: {type: [string, "null"], format: uuid, description: "The base revision; for Fix, the requested revision."}
           value: {$ref: "#/components/schemas/AnswerValue"}
           notes: {type: string, description: The answer's note.}
+          quotes: {type: array, description: The answer's quotes., items: {$ref: "#/components/schemas/Quote"}}
       current:
         type: [object, "null"]
         description: The current answer, or null.
@@ -656,6 +668,7 @@ schemas:
           revision: {type: string, format: uuid, description: "Its revision: the `baseRevision` of the next try, or the `revision` of the next Fix."}
           value: {$ref: "#/components/schemas/AnswerValue"}
           notes: {type: string, description: The answer's note.}
+          quotes: {type: array, description: The answer's quotes., items: {$ref: "#/components/schemas/Quote"}}
   ValidationError:
     type: object
     description: One validation error.

@@ -134,6 +134,21 @@ const struct evd_ctl_verb evd_ctl_verb_export_series = {
     .run = series,
 };
 
+static enum evd_ctl_exit quotes(struct evd_ctl *ctl) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORM)) return stream_csv(ctl, EVD_CTL_PATH_QUOTES);
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_GOLD)) return evd_ctl_misuse(ctl, "--gold needs --form.");
+    return stream_csv(ctl, EVD_CTL_PATH_EXCLUSION_QUOTES);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_quotes = {
+    .name = "export quotes",
+    .operands = "",
+    .takes = OF_FORM & ~EVD_CTL_TAKES(FORMAT_VERSION),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export quotes as CSV: of a --form's answers, or of exclusions.",
+    .run = quotes,
+};
+
 static enum evd_ctl_exit results(struct evd_ctl *ctl) {
     return stream_table(ctl, EVD_CTL_PATH_RESULTS_CSV, EVD_CTL_PATH_RESULTS_XLSX);
 }

@@ -123,3 +123,8 @@ struct evd_sha256 evd_answer_digest(const struct evd_answer_value *value, struct
     }
     return evd_sha256_of_parts(parts, count);
 }
+
+struct evd_sha256 evd_revision_digest(const struct evd_answer_value *value, struct evd_text notes,
+                                      struct evd_quotes quotes) {
+    return evd_quotes_digest(evd_answer_digest(value, notes), quotes);
+}

@@ -133,6 +133,7 @@ void evd_answer_check_value(const struct evd_answer_subject *subject) {
     enum evd_answer_kind form = form_of(subject);
     assert(value != NULL);
     check_notes(subject);
+    evd_quotes_check(subject->answer->quotes, subject->answer->pointer, subject->errors);
     if (is_empty(value))
         note(subject, EVD_ERROR_EMPTY_ANSWER, "kind", kind_text(subject), nothing);
     else if (value->kind != form)

@@ -26,7 +26,12 @@ static bool same_value(const struct evd_answer *a, const struct evd_answer *b) {
 struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
                                        size_t at, struct evd_arena *arena) {
     const struct evd_annotation_revision *from = candidate->revisions[at];
-    struct evd_answer answer = {from->question, from->path.items, from->path.count, &from->value, from->notes, no_text};
+    struct evd_answer answer = {.question = from->question,
+                                .path = from->path.items,
+                                .path_count = from->path.count,
+                                .value = &from->value,
+                                .notes = from->notes,
+                                .quotes = EVD_QUOTES_INIT(from->quotes)};
     struct evd_answer_value value = from->value;
     if (evd_form_history_map(comparison->history, candidate->form_version_seq, comparison->mapped_seq, from->question,
                              &value, arena))
@@ -73,7 +78,7 @@ static evd_uuid content_hash(evd_uuid salt, const struct evd_answer *answers, si
     evd_uuid sum = evd_uuid_nil();
     for (size_t i = 0; i < count; i++) {
         evd_uuid context = context_of(&answers[i]);
-        struct evd_sha256 digest = evd_answer_digest(answers[i].value, answers[i].notes);
+        struct evd_sha256 digest = evd_revision_digest(answers[i].value, answers[i].notes, answers[i].quotes);
         const struct evd_text parts[] = {
             evd_uuid_part(&salt), evd_uuid_part(&context), {(const char *)digest.bytes, sizeof digest.bytes}};
         evd_uuid hash = evd_uuid_derive("candidate", parts, 3);
@@ -171,6 +176,13 @@ static bool merge_notes(const struct evd_compared *row, size_t candidates, struc
     return true;
 }
 
+static struct evd_quotes merge_quotes(const struct evd_compared *row, size_t candidates, struct evd_arena *arena) {
+    struct evd_quotes *lists = EVD_NEW_ARRAY(arena, struct evd_quotes, candidates);
+    for (size_t i = 0; i < candidates; i++)
+        lists[i] = row->answers[i]->quotes;
+    return evd_quotes_merge(lists, candidates, arena);
+}
+
 /* A Save may answer below an element that is still undecided. */
 static void check_saved(const struct evd_comparison *comparison, const struct evd_answer *answers, size_t count,
                         struct evd_errors *errors) {
@@ -217,6 +229,7 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
         if (own != NULL && row->agreed && same_value(own, row->first)) gold->origins[own - gold->answers] = origin;
         if (own != NULL || below[i] || evd_uuid_map_get(&withdrawn, row->context) != NULL) continue;
         if (row->agreed && merge_notes(row, comparison->candidate_count, arena, &answers[i].notes)) {
+            answers[i].quotes = merge_quotes(row, comparison->candidate_count, arena);
             gold->origins[gold->count] = origin;
             gold->answers[gold->count++] = answers[i];
         } else {
@@ -237,9 +250,14 @@ struct evd_gold_answers evd_resolve(const struct evd_comparison *comparison, con
     for (; gold.count < content.answers.count; gold.count++) {
         const struct evd_answer_change *given = &content.answers.items[gold.count];
         gold.origins[gold.count] = EVD_ORIGIN_RECONCILED;
-        gold.answers[gold.count] = (struct evd_answer){
-            given->question, given->path.items, given->path.count,
-            &given->value,   given->notes,      evd_text_print(errors->arena, "/resolution/answers/%zu", gold.count)};
+        gold.answers[gold.count] =
+            (struct evd_answer){.question = given->question,
+                                .path = given->path.items,
+                                .path_count = given->path.count,
+                                .value = &given->value,
+                                .notes = given->notes,
+                                .quotes = EVD_QUOTES_INIT(given->quotes),
+                                .pointer = evd_text_print(errors->arena, "/resolution/answers/%zu", gold.count)};
     }
     check_saved(comparison, gold.answers, gold.count, errors);
     if (!completes) return gold;

@@ -151,6 +151,7 @@ bool evd_draft_goes_beyond(const struct evd_draft_content *content, const struct
 static bool says_the_same(const struct place *a, const struct place *b) {
     if (a->answer == NULL || b->answer == NULL) return a->answer == b->answer;
     return evd_text_equal(a->answer->notes, b->answer->notes) &&
+           evd_quotes_equal(EVD_QUOTES(a->answer->quotes), EVD_QUOTES(b->answer->quotes)) &&
            evd_answer_value_equal(&a->answer->value, &b->answer->value);
 }
 

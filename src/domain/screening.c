@@ -1,6 +1,7 @@
 #include "evidenced/domain/screening.h"
 
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/quote.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -332,6 +333,8 @@ struct evd_outcome evd_decision_check(const struct evd_decision *decision,
     bool given = decision->reason.size_bytes > 0, excludes = decision->verdict.value == EVD_VERDICT_EXCLUDE;
     evd_errors_init(errors, arena);
     if (decision->unsure && excludes) note(errors, pointer, "unsure", EVD_ERROR_UNSURE_NOT_ALLOWED);
+    if (decision->quotes.count > 0 && !excludes) note(errors, pointer, "quotes", EVD_ERROR_QUOTES_NOT_ALLOWED);
+    evd_quotes_check(EVD_QUOTES(decision->quotes), evd_text_from(pointer), errors);
     if (given && !excludes) note(errors, pointer, "reason", EVD_ERROR_REASON_NOT_ALLOWED);
     if (given && excludes && reason == NULL) note(errors, pointer, "reason", EVD_ERROR_UNKNOWN_REASON);
     if (!given && excludes && definition->reason_required) note(errors, pointer, "reason", EVD_ERROR_REASON_REQUIRED);

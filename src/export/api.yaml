@@ -59,6 +59,18 @@ operations:
     description: |
       The answers of `answers.csv` in long format: path, question, value, notes and revision.
     response: "study/id,answer/question,answer/value\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,design,rct\r\n"
+  ExportQuotes:
+    tag: Exports
+    summary: Export the quotes of answers
+    description: |
+      One row for each quote of an answer in `answers-long.csv`, with the answer's value and the quote's page, text and file digest.
+    response: "study/id,answer/question,answer/value,quote/page,quote/text\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,n,120,3,We randomised 120 adults.\r\n"
+  ExportExclusionQuotes:
+    tag: Exports
+    summary: Export the quotes of exclusions
+    description: |
+      One row for each quote of a decision in `decisions.csv`, with the reason and the quote's page, text and file digest.
+    response: "study/id,kind,reason,quote/page,quote/text\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,vote,population,2,All were children.\r\n"
   ExportAnswersCsv:
     tag: Exports
     summary: Export answers as a table

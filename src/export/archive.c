@@ -112,12 +112,16 @@ static const struct data_set form_sets[] = {
     {"gold-series.csv", &evd_source_series, "versioned", GOLD},
     {"dormant.csv", &evd_source_answers, "versioned", DORMANT | SINCE_FORMAT_2},
     {"dormant-long.csv", &evd_source_answers_long, "versioned", DORMANT | SINCE_FORMAT_2},
+    {"quotes.csv", &evd_source_quotes, "versioned", SINCE_FORMAT_2},
+    {"gold-quotes.csv", &evd_source_quotes, "versioned", GOLD | SINCE_FORMAT_2},
+    {"dormant-quotes.csv", &evd_source_quotes, "versioned", DORMANT | SINCE_FORMAT_2},
 };
 
 static const struct data_set project_sets[] = {
     {"studies.csv", &evd_source_studies, "versioned", 0},
     {"decisions.csv", &evd_source_decisions, "versioned", 0},
     {"adjudications.csv", &evd_source_adjudications, "versioned", SINCE_FORMAT_2},
+    {"exclusion-quotes.csv", &evd_source_exclusion_quotes, "versioned", SINCE_FORMAT_2},
     {"outcomes.csv", &evd_source_outcomes, "versioned", 0},
     {"screening.csv", &evd_source_screening, "versioned", 0},
     {"references.csv", &evd_source_references, "currentOnly", 0},

@@ -40,3 +40,4 @@ const struct evd_export_source evd_source_answers = {SESSIONS, .format = &evd_ex
 const struct evd_export_source evd_source_answers_long = {SESSIONS, .format = &evd_export_long};
 const struct evd_export_source evd_source_answers_ndjson = {SESSIONS, .format = &evd_export_ndjson};
 const struct evd_export_source evd_source_series = {SESSIONS, .format = &evd_export_series};
+const struct evd_export_source evd_source_quotes = {SESSIONS, .format = &evd_export_quotes};

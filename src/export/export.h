@@ -72,7 +72,8 @@ struct evd_export_format {
                  struct evd_buffer *out);
 };
 
-extern const struct evd_export_format evd_export_csv, evd_export_long, evd_export_ndjson, evd_export_series;
+extern const struct evd_export_format evd_export_csv, evd_export_long, evd_export_ndjson, evd_export_series,
+    evd_export_quotes;
 
 /** Read the next page. The number of store calls does not depend on the number of answers. */
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream);

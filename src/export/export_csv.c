@@ -153,9 +153,9 @@ static size_t long_items(const struct evd_export_entry *entry) {
     return entry->answers.answer_count;
 }
 
-static void long_item(const struct evd_export *export, const struct evd_export_entry *entry, size_t at,
-                      struct evd_buffer *out) {
-    const struct evd_dataset_answer *answer = &entry->answers.answers[at];
+/* Starts a row with the answer's place, question, option and value. */
+static struct evd_sheet_writer write_answer(const struct evd_export *export, const struct evd_export_entry *entry,
+                                            const struct evd_dataset_answer *answer, struct evd_buffer *out) {
     const struct evd_annotation_revision *revision = answer->revision;
     struct evd_sheet_writer writer = evd_sheet_writer(export->sheet, out);
     bool is_split_option = answer->depth < revision->path.count;
@@ -163,6 +163,13 @@ static void long_item(const struct evd_export *export, const struct evd_export_e
     evd_sheet_text(&writer, answer->question->id);
     evd_sheet_text(&writer, is_split_option ? revision->path.items[answer->depth].element : EVD_TEXT(""));
     evd_sheet_text(&writer, evd_dataset_value_text(&revision->value, out->arena));
+    return writer;
+}
+
+static void long_item(const struct evd_export *export, const struct evd_export_entry *entry, size_t at,
+                      struct evd_buffer *out) {
+    const struct evd_annotation_revision *revision = entry->answers.answers[at].revision;
+    struct evd_sheet_writer writer = write_answer(export, entry, &entry->answers.answers[at], out);
     evd_sheet_text(&writer, revision->notes);
     evd_sheet_id(&writer, revision->base.id);
     if (export->part->is_gold) evd_sheet_text(&writer, evd_name_text(&evd_names_gold_origin, revision->origin));
@@ -171,6 +178,35 @@ static void long_item(const struct evd_export *export, const struct evd_export_e
 
 const struct evd_export_format evd_export_long = {
     .items_are_records = true, .head = long_head, .items = long_items, .item = long_item};
+
+/* quotes.csv: a row for each quote of an answer. */
+
+static void quotes_head(const struct evd_export *export, struct evd_buffer *out) {
+    struct evd_sheet_writer writer = write_fixed_names(export, out);
+    evd_sheet_header(&writer, "answer/question,answer/option,answer/value,answer/revisionId," EVD_EXPORT_QUOTE_HEADER);
+    end_header(&writer, export);
+}
+
+static size_t quotes_items(const struct evd_export_entry *entry) {
+    size_t count = 0;
+    for (size_t i = 0; i < entry->answers.answer_count; i++)
+        count += entry->answers.answers[i].revision->quotes.count;
+    return count;
+}
+
+static void quotes_item(const struct evd_export *export, const struct evd_export_entry *entry, size_t at,
+                        struct evd_buffer *out) {
+    const struct evd_dataset_answer *answer = entry->answers.answers;
+    for (; at >= answer->revision->quotes.count; answer++)
+        at -= answer->revision->quotes.count;
+    struct evd_sheet_writer writer = write_answer(export, entry, answer, out);
+    evd_sheet_id(&writer, answer->revision->base.id);
+    evd_export_quote_cells(&writer, &answer->revision->quotes.items[at]);
+    end_row(&writer, export, entry);
+}
+
+const struct evd_export_format evd_export_quotes = {
+    .items_are_records = true, .head = quotes_head, .items = quotes_items, .item = quotes_item};
 
 /* columns.csv: a row for each question and option. */
 

@@ -2,6 +2,7 @@
  * Exports as answers.ndjson: one object a line, all one reviewer answered on one study. The head, then an answer an
  * item, so that a line may be cut into pieces anywhere between.
  */
+#include "evidenced/domain/quote.h"
 #include "evidenced/records/json.h"
 #include "export/export.h"
 
@@ -46,6 +47,7 @@ static void write_answer(const struct evd_annotation_revision *revision, struct 
     struct evd_export_answer answer = {.question = revision->question,
                                        .value = revision->value,
                                        .notes = revision->notes,
+                                       .quotes = EVD_QUOTES_INIT(revision->quotes),
                                        .revision = revision->base.id,
                                        .stamp = revision->base.stamp};
     answer.path.items = revision->path.items;

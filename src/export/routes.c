@@ -30,6 +30,7 @@ EXPORT(answers_ndjson, "ExportAnswersNdjson", FORM("answers.ndjson"), answers_nd
        .content_type = EVD_EXPORT_NDJSON_TYPE, .query = EVD_QUERY(SESSIONS), .answer = &evd_type_export_record);
 EXPORT(series_csv, "ExportSeriesCsv", FORM("series.csv"), series, CSV(SESSIONS));
 EXPORT(series_xlsx, "ExportSeriesXlsx", FORM("series.xlsx"), series, XLSX(SESSIONS));
+EXPORT(quotes, "ExportQuotes", FORM("quotes.csv"), quotes, CSV(SESSIONS));
 EXPORT(manifest, "ExportManifest", FORM("manifest.json"), form_manifest, .query = EVD_QUERY(TEXT, SESSIONS),
        .answer = &evd_type_export_manifest);
 EXPORT(results_csv, "ExportResultsCsv", FORM("results.csv"), results, CSV(&evd_parameter_as_of));
@@ -49,6 +50,8 @@ EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", referenc
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
        CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure));
+EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,
+       CSV(STUDIES, &evd_parameter_names));
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES, &evd_parameter_format_version));
 EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES, &evd_parameter_format_version));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",

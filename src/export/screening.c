@@ -169,6 +169,20 @@ static void decisions_header(struct evd_study_export_page *page) {
     if (page->part->has_unsure) evd_sheet_header(&page->writer, "unsure");
 }
 
+static bool is_hidden(const struct evd_study_screening *screening, const struct evd_decision *decision) {
+    return screening->is_blinded && !evd_uuid_equal(decision->author, screening->viewer);
+}
+
+/* Starts a row with the study, the profile, the reviewer, and the decision's id and kind. */
+static void decision_cells(struct evd_study_export_page *page, const struct evd_study *study,
+                           const struct evd_profile *profile, const struct cited_decision *cited) {
+    const struct evd_decision *decision = cited->decision;
+    key_cells(page, study, profile, decision->profile_seq);
+    evd_export_reviewer_cells(&page->writer, page->part, decision->author, cited->author);
+    evd_sheet_id(&page->writer, decision->base.id);
+    evd_sheet_text(&page->writer, evd_text_from(decision->inputs.count == 0 ? "vote" : "adjudication"));
+}
+
 static size_t decision_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
     struct evd_sheet_writer *writer = &page->writer;
     size_t rows = 0;
@@ -176,13 +190,9 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
         for (size_t at = 0; at < entry->screenings[i].count; at++) {
             const struct cited_decision *cited = &entry->screenings[i].decisions[at];
             const struct evd_decision *decision = cited->decision;
-            if (entry->screenings[i].is_blinded && !evd_uuid_equal(decision->author, entry->screenings[i].viewer))
-                continue;
+            if (is_hidden(&entry->screenings[i], decision)) continue;
             rows++;
-            key_cells(page, entry->study, page->profiles[i], decision->profile_seq);
-            evd_export_reviewer_cells(writer, page->part, decision->author, cited->author);
-            evd_sheet_id(writer, decision->base.id);
-            evd_sheet_text(writer, evd_text_from(decision->inputs.count == 0 ? "vote" : "adjudication"));
+            decision_cells(page, entry->study, page->profiles[i], cited);
             evd_sheet_text(writer, evd_name_text(&evd_names_verdict, decision->verdict));
             evd_sheet_text(writer, decision->reason);
             evd_sheet_text(writer, reason_label(cited));
@@ -193,6 +203,30 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
             evd_sheet_time(writer, decision->decided_at);
             if (page->part->has_unsure) evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
             evd_sheet_end_row(writer);
+        }
+    }
+    return rows;
+}
+
+static void quotes_header(struct evd_study_export_page *page) {
+    key_header(page);
+    evd_export_reviewer_header(&page->writer, page->part);
+    evd_sheet_header(&page->writer, "decisionId,kind,reason,reasonLabel," EVD_EXPORT_QUOTE_HEADER);
+}
+
+static size_t quote_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    size_t rows = 0;
+    for (size_t i = 0; i < page->profile_count; i++) {
+        for (size_t at = 0; at < entry->screenings[i].count; at++) {
+            const struct cited_decision *cited = &entry->screenings[i].decisions[at];
+            if (is_hidden(&entry->screenings[i], cited->decision)) continue;
+            for (size_t quote = 0; quote < cited->decision->quotes.count; quote++, rows++) {
+                decision_cells(page, entry->study, page->profiles[i], cited);
+                evd_sheet_text(&page->writer, cited->decision->reason);
+                evd_sheet_text(&page->writer, reason_label(cited));
+                evd_export_quote_cells(&page->writer, &cited->decision->quotes.items[quote]);
+                evd_sheet_end_row(&page->writer);
+            }
         }
     }
     return rows;
@@ -277,5 +311,6 @@ static size_t wide_row(struct evd_study_export_page *page, const struct evd_stud
 
 EVD_STUDY_SOURCE(decisions, .read = read_page, .header = decisions_header, .rows = decision_rows);
 EVD_STUDY_SOURCE(adjudications, .read = read_page, .header = adjudications_header, .rows = adjudication_rows);
+EVD_STUDY_SOURCE(exclusion_quotes, .read = read_page, .header = quotes_header, .rows = quote_rows);
 EVD_STUDY_SOURCE(outcomes, .read = read_results, .header = outcomes_header, .rows = outcome_rows);
 EVD_STUDY_SOURCE(screening, .read = read_results, .header = wide_header, .rows = wide_row);

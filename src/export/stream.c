@@ -101,3 +101,9 @@ void evd_export_reviewer_cells(struct evd_sheet_writer *writer, const struct evd
     evd_sheet_id(writer, id);
     if (part->has_names) evd_sheet_text(writer, person == NULL ? EVD_TEXT("") : person->name);
 }
+
+void evd_export_quote_cells(struct evd_sheet_writer *writer, const struct evd_quote *quote) {
+    evd_sheet_integer(writer, quote->page);
+    evd_sheet_text(writer, quote->text);
+    evd_sheet_text(writer, quote->sha256);
+}

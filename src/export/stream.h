@@ -58,7 +58,7 @@ extern const struct evd_export_source evd_source_answers, evd_source_answers_lon
     evd_source_studies, evd_source_decisions, evd_source_outcomes, evd_source_screening, evd_source_archive;
 
 extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval,
-    evd_source_adjudications;
+    evd_source_adjudications, evd_source_quotes, evd_source_exclusion_quotes;
 
 /* For review.zip only. It adds its own entries to the archive, the last of which is its table. */
 #define EVD_EXPORT_FILES_TABLE "files.csv"
@@ -82,5 +82,8 @@ void evd_export_study_cells(struct evd_sheet_writer *writer, const struct evd_ex
 void evd_export_reviewer_header(struct evd_sheet_writer *writer, const struct evd_export_part *part);
 void evd_export_reviewer_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part, evd_uuid id,
                                const struct evd_person *person);
+
+#define EVD_EXPORT_QUOTE_HEADER "quote/page,quote/text,quote/sha256"
+void evd_export_quote_cells(struct evd_sheet_writer *writer, const struct evd_quote *quote);
 
 #endif

@@ -57,7 +57,7 @@ static bool follows_from_inputs(struct gold_records *found, struct evd_arena *ar
             evd_pins_find(pins, evd_answer_context(answer->question, answer->path, answer->path_count));
         if (pin == NULL) return false;
         const struct evd_annotation_revision *revision = found->answers.revisions[pin - pins.items];
-        struct evd_sha256 digest = evd_answer_digest(answer->value, answer->notes);
+        struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes);
         if (revision->origin.value != (int)gold.origins[i] ||
             memcmp(revision->digest.bytes, digest.bytes, sizeof digest.bytes) != 0)
             return false;

@@ -176,7 +176,7 @@ static void judge_order(struct evd_call *call, struct evd_verification *verifica
 /* Its answers. */
 
 static bool has_digest(const struct evd_annotation_revision *revision, struct evd_text digest) {
-    struct evd_sha256 computed = evd_answer_digest(&revision->value, revision->notes);
+    struct evd_sha256 computed = evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
     return evd_text_equal(digest, (struct evd_text){(const char *)computed.bytes, sizeof computed.bytes});
 }
 

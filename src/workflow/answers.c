@@ -52,7 +52,7 @@ void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers
 
 bool evd_revision_is_whole(const struct evd_annotation_revision *revision) {
     if (revision == NULL) return false;
-    struct evd_sha256 digest = evd_answer_digest(&revision->value, revision->notes);
+    struct evd_sha256 digest = evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
     struct evd_text computed = {(const char *)digest.bytes, sizeof digest.bytes};
     return evd_text_equal(revision->digest, computed);
 }
@@ -70,8 +70,10 @@ bool evd_answers_are_whole(const struct evd_answers *answers) {
 struct evd_answer_revision_view *evd_revision_show(struct evd_call *call,
                                                    const struct evd_annotation_revision *revision) {
     struct evd_answer_revision_view *view = EVD_NEW(evd_call_arena(call), struct evd_answer_revision_view);
-    *view = (struct evd_answer_revision_view){
-        .revision = revision->base.id, .value = revision->value, .notes = revision->notes};
+    *view = (struct evd_answer_revision_view){.revision = revision->base.id,
+                                              .value = revision->value,
+                                              .notes = revision->notes,
+                                              .quotes = EVD_QUOTES_INIT(revision->quotes)};
     return view;
 }
 
@@ -82,6 +84,7 @@ struct evd_answer_view *evd_answers_show(struct evd_call *call, const struct evd
         views[i] = (struct evd_answer_view){.question = revision->question,
                                             .value = revision->value,
                                             .notes = revision->notes,
+                                            .quotes = EVD_QUOTES_INIT(revision->quotes),
                                             .revision = revision->base.id};
         views[i].copied_from = revision->copied_from;
         views[i].path.items = revision->path.items;

@@ -269,6 +269,22 @@ test('notes stay when only the value is typed, and go when they are said to be n
   assert.deepEqual(notes(), [null, undefined]);
 });
 
+test('quotes are autosaved, stay when only the value is typed, and go with an empty list', async () => {
+  const { timers, service, tab } = setUp();
+  const draft = await tab.open(), quote = { sha256: 'a'.repeat(64), page: 3, text: '1.5 mg' };
+  const stored = () => service.draft!.content.get(keyOf(dose))!.answer!.quotes;
+  draft.answer(dose, '1');
+  await timers.advance(800);
+  draft.answer(dose, '1', undefined, [{ ...quote, rectangles: [] }]);
+  await timers.advance(800);
+  assert.deepEqual(stored(), [quote]);
+  draft.answer(dose, '1.5');
+  assert.deepEqual(draft.shown(dose)!.quotes, [quote]);
+  draft.answer(dose, '1.5', undefined, []);
+  await timers.advance(800);
+  assert.equal(stored(), undefined);
+});
+
 test('who chooses the other value of an answer that was changed elsewhere takes its notes as well', async () => {
   const { service, tab } = setUp();
   const draft = await tab.open();

@@ -148,7 +148,8 @@ static void look_at_sessions(const char *version) {
         &evd_command_export_answers_long,    &evd_command_export_studies,        &evd_command_export_decisions,
         &evd_command_export_outcomes,        &evd_command_export_screening,      &evd_command_export_review,
         &evd_command_export_results_csv,     &evd_command_export_results_xlsx,   &evd_command_export_codebook,
-        &evd_command_export_left_out,        &evd_command_verify_project};
+        &evd_command_export_left_out,        &evd_command_export_quotes,         &evd_command_export_exclusion_quotes,
+        &evd_command_verify_project};
     struct evd_ids ids = extraction_ids(&house, shared.f);
     struct reply session = extraction_read(&house, shared.f, 1);
     ids.session = imports_id(&session, "sessionId");

@@ -58,6 +58,10 @@
 #define EVD_LIMIT_STUDY_BATCH       1000
 #define EVD_LIMIT_STUDY_IDENTIFIERS 8
 #define EVD_LIMIT_PINS              10000
+#define EVD_LIMIT_QUOTES            10 /* of one answer or exclusion */
+#define EVD_LIMIT_QUOTE_BYTES       4000
+#define EVD_LIMIT_QUOTE_RECTANGLES  100
+#define EVD_LIMIT_PAGE_UNITS        10000 /* the width and the height of a page, in a quote's rectangles */
 #define EVD_LIMIT_SUMMARY_FORMS     64
 #define EVD_LIMIT_SUMMARY_MEMBERS   200
 #define EVD_LIMIT_STUDY_ALIASES     63

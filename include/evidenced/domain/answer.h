@@ -25,6 +25,7 @@
 #include "evidenced/base/sha256.h"
 #include "evidenced/domain/definition.h"
 #include "evidenced/domain/pins.h"
+#include "evidenced/domain/quote.h"
 
 struct evd_answer {
     struct evd_text question;
@@ -33,6 +34,7 @@ struct evd_answer {
     const struct evd_answer_value *value; /* never NULL */
     struct evd_text notes;
     struct evd_text pointer; /* of the answer in the body, before `/value`; empty: it has no place there */
+    struct evd_quotes quotes;
 };
 
 /**
@@ -50,6 +52,10 @@ bool evd_answer_is_element(struct evd_text question, const struct evd_path_step 
  * there are counts, not their order; decimals are texts, so 1.50 is not 1.5; absent notes are empty ones.
  */
 struct evd_sha256 evd_answer_digest(const struct evd_answer_value *value, struct evd_text notes);
+
+/** The digest that a revision stores: evd_answer_digest, extended by the quotes if there are any. */
+struct evd_sha256 evd_revision_digest(const struct evd_answer_value *value, struct evd_text notes,
+                                      struct evd_quotes quotes);
 
 /**
  * May this answer be saved? All that can be said of one answer alone:

@@ -25,7 +25,7 @@ struct evd_compared {
     const struct evd_question *question;
     const struct evd_answer *first;
     const struct evd_answer **answers; /* by candidate; NULL: not answered */
-    bool agreed;                       /* all gave the same value, and gold may take it; notes may differ */
+    bool agreed;                       /* all gave the same value, and gold may take it; notes and quotes may differ */
 };
 
 struct evd_comparison {

@@ -109,7 +109,14 @@ struct evd_outcome evd_draft_held(struct evd_call *call, const struct evd_sessio
 
 /* What it takes as JSON, at most: a character of a text six bytes, a value with its name and all around it 64. */
 enum { BYTES_A_CHARACTER = 6, BYTES_A_VALUE = 64 };
-enum { VALUES_AN_ANSWER = 5, VALUES_A_STEP = 3, VALUES_A_POINT = 4, VALUES_OF_A_SAVE = 100 };
+enum {
+    VALUES_AN_ANSWER = 5,
+    VALUES_A_STEP = 3,
+    VALUES_A_POINT = 4,
+    VALUES_A_QUOTE = 5,
+    VALUES_A_RECTANGLE = 5,
+    VALUES_OF_A_SAVE = 100
+};
 
 struct extent {
     size_t values, text_bytes;
@@ -135,12 +142,21 @@ static void count_value(struct extent *extent, const struct evd_answer_value *va
     }
 }
 
+static void count_quotes(struct extent *extent, const struct evd_quote *quotes, size_t count) {
+    extent->values += count > 0;
+    for (size_t i = 0; i < count; i++) {
+        extent->values += VALUES_A_QUOTE + VALUES_A_RECTANGLE * quotes[i].rectangles.count;
+        extent->text_bytes += quotes[i].sha256.size_bytes + quotes[i].text.size_bytes;
+    }
+}
+
 static struct extent extent_of(const struct evd_draft_content *content) {
     struct extent extent = {.values = VALUES_OF_A_SAVE};
     for (size_t i = 0; i < content->answers.count; i++) {
         const struct evd_answer_change *answer = &content->answers.items[i];
         count_place(&extent, answer->question, answer->path.items, answer->path.count);
         count_value(&extent, &answer->value);
+        count_quotes(&extent, answer->quotes.items, answer->quotes.count);
         extent.text_bytes += answer->notes.size_bytes;
     }
     for (size_t i = 0; i < content->withdrawn.count; i++) {

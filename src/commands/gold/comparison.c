@@ -71,7 +71,8 @@ static struct evd_comparison_row show_row(const struct evd_comparison *compariso
             view.values.items[view.values.count++] =
                 (struct evd_candidate_answer){.candidate = comparison->candidates[i].label,
                                               .value = *row->answers[i]->value,
-                                              .notes = row->answers[i]->notes};
+                                              .notes = row->answers[i]->notes,
+                                              .quotes = EVD_QUOTES_INIT(row->answers[i]->quotes)};
     return view;
 }
 

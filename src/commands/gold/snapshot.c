@@ -50,12 +50,13 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
 static evd_uuid write_answer(struct evd_call *call, const struct evd_gold_publication *publication, size_t at) {
     const struct gold_slot *slot = &publication->slots[at];
     const struct evd_answer *answer = &publication->gold.answers[at];
-    struct evd_sha256 digest = evd_answer_digest(answer->value, answer->notes);
+    struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes);
     struct evd_annotation_revision revision = {.head = slot->head_id,
                                                .question = answer->question,
                                                .path.count = answer->path_count,
                                                .value = *answer->value,
                                                .notes = answer->notes,
+                                               .quotes = EVD_QUOTES_INIT(answer->quotes),
                                                .author = publication->snapshot.published_by,
                                                .digest = {(const char *)digest.bytes, sizeof digest.bytes},
                                                .origin = evd_name_of(publication->gold.origins[at])};
@@ -80,11 +81,12 @@ static evd_uuid write_answer(struct evd_call *call, const struct evd_gold_public
     return revision.base.id;
 }
 
-/* A new note or origin makes a new revision, but does not address a query about the value. */
+/* A new note, quote or origin makes a new revision, but does not address a query about the value. */
 static bool keeps_value(const struct evd_gold_publication *publication, const struct evd_annotation_revision *target) {
     for (size_t i = 0; i < publication->gold.count; i++)
         if (evd_uuid_equal(publication->slots[i].head_id, target->head)) {
-            struct evd_sha256 digest = evd_answer_digest(publication->gold.answers[i].value, target->notes);
+            struct evd_sha256 digest =
+                evd_revision_digest(publication->gold.answers[i].value, target->notes, EVD_QUOTES(target->quotes));
             return evd_text_equal(target->digest, (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes});
         }
     return false;

@@ -34,6 +34,7 @@ static struct evd_gold_answer show_answer(const struct evd_annotation_revision *
                                     .path = {revision->path.items, revision->path.count},
                                     .value = revision->value,
                                     .notes = revision->notes,
+                                    .quotes = EVD_QUOTES_INIT(revision->quotes),
                                     .revision = revision->base.id,
                                     .origin = revision->origin};
 }

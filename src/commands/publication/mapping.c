@@ -72,7 +72,7 @@ void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
 static void write_mapped(struct evd_call *call, const struct pinned_answer *answer, struct evd_answer_value value) {
     struct evd_annotation_head head = *answer->head;
     struct evd_annotation_revision revision = *answer->revision;
-    struct evd_sha256 digest = evd_answer_digest(&value, revision.notes);
+    struct evd_sha256 digest = evd_revision_digest(&value, revision.notes, EVD_QUOTES(revision.quotes));
     revision.previous = head.current_revision;
     revision.seq = ++head.revision_seq;
     revision.base.id = head.current_revision = evd_revision_id(head.base.id, revision.seq, call->ids.operation);

@@ -25,6 +25,7 @@ struct deciding {
                            .reason = (request)->reason,                                                                \
                            .sub_reasons = (request)->sub_reasons,                                                      \
                            .notes = (request)->notes,                                                                  \
+                           .quotes = EVD_QUOTES_INIT((request)->quotes),                                               \
                            .previous = (request)->base_decision})
 
 static void read_decision(struct evd_call *call, struct deciding *state) {

@@ -3,6 +3,7 @@
 
 #include "evidenced/domain/blinding.h"
 #include "evidenced/domain/position.h"
+#include "evidenced/domain/quote.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
@@ -20,6 +21,7 @@ struct evd_decision_view *evd_decision_view_of(struct evd_call *call, const stru
                                      .reason = decision->reason,
                                      .sub_reasons = decision->sub_reasons,
                                      .notes = decision->notes,
+                                     .quotes = EVD_QUOTES_INIT(decision->quotes),
                                      .profile_version = decision->profile_seq,
                                      .previous = decision->previous,
                                      .inputs = decision->inputs,

@@ -70,6 +70,7 @@ static struct evd_text renamed(struct evd_call *call, const struct duplication *
     return id_text(call, evd_uuid_derive("instance", parts, 2));
 }
 
+/* Quotes are not copied: they are about the original instance. */
 static struct evd_answer_change copy_of(struct evd_call *call, const struct duplication *state,
                                         const struct evd_annotation_revision *source) {
     struct evd_answer_change copy = {.question = source->question, .value = source->value, .notes = source->notes};

@@ -107,6 +107,8 @@ static void tell_declared(struct fix *state, size_t at) {
     if (declared == NULL || !evd_uuid_equal(declared->head, state->named[at].head_id)) return;
     state->asked[at].value = declared->value;
     state->asked[at].notes = declared->notes;
+    state->asked[at].quotes.items = declared->quotes.items;
+    state->asked[at].quotes.count = declared->quotes.count;
 }
 
 static struct evd_outcome refuse_stale_answers(struct evd_call *call, struct fix *state) {

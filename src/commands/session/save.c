@@ -78,7 +78,8 @@ static void want_answers(struct evd_call *call) {
         answer->answer_namespace = evd_question_namespace(state->read.definition, answer->asked->question);
         answer->head_id = evd_author_head_id(call->ids.project, study, call->caller,
                                              evd_head_context(answer->answer_namespace, answer->context));
-        answer->digest = evd_answer_digest(&answer->asked->value, answer->asked->notes);
+        answer->digest =
+            evd_revision_digest(&answer->asked->value, answer->asked->notes, EVD_QUOTES(answer->asked->quotes));
         EVD_WANT(call, ANNOTATION_HEAD, answer->head_id, &answer->head);
     }
     evd_taken_back_want(call, &state->taken_back, state->read.definition, request->withdrawn.items,
@@ -212,6 +213,7 @@ static struct evd_answer answer_of_change(struct evd_call *call, const struct sa
                                .path_count = asked->path.count,
                                .value = &asked->value,
                                .notes = asked->notes,
+                               .quotes = EVD_QUOTES_INIT(asked->quotes),
                                .pointer = evd_text_print(evd_call_arena(call), "/answers/%zu", at)};
 }
 
@@ -312,6 +314,7 @@ static void write_revision(struct evd_call *call, const struct evd_changed_answe
         .question = answer->asked->question,
         .value = answer->asked->value,
         .notes = answer->asked->notes,
+        .quotes = EVD_QUOTES_INIT(answer->asked->quotes),
         .previous = answer->head == NULL ? evd_uuid_nil() : answer->head->current_revision,
         .author = call->caller,
         .digest = {(const char *)answer->digest.bytes, sizeof answer->digest.bytes}};

@@ -98,7 +98,8 @@ static inline struct evd_answer evd_session_answer_of(const struct evd_annotatio
                                .path = revision->path.items,
                                .path_count = revision->path.count,
                                .value = &revision->value,
-                               .notes = revision->notes};
+                               .notes = revision->notes,
+                               .quotes = EVD_QUOTES_INIT(revision->quotes)};
 }
 
 /* What derivation leaves to be written. */

@@ -1,5 +1,5 @@
 // What is typed: at most one change a place, against the session's newest version. Pure.
-import type { AnswerChange, AnswerPlace, AnswerValue, AnswerView, DraftContent } from './shapes.js';
+import type { AnswerChange, AnswerPlace, AnswerValue, AnswerView, DraftContent, Quote, QuoteInput } from './shapes.js';
 
 /** Where an answer stands: the question, and the elements above it from the top. */
 export type Place = AnswerPlace;
@@ -60,7 +60,8 @@ const notesOf = (notes: string | null | undefined) => notes ?? '';
 export function saysTheSame(a: Change | undefined, b: Change | undefined): boolean {
   if (a === undefined || b === undefined) return a === b;
   if (a.kind === 'withdrawn' || b.kind === 'withdrawn') return a.kind === b.kind;
-  return isEqual(a.answer.value, b.answer.value) && notesOf(a.answer.notes) === notesOf(b.answer.notes);
+  return isEqual(a.answer.value, b.answer.value) && notesOf(a.answer.notes) === notesOf(b.answer.notes)
+    && isEqual(a.answer.quotes ?? [], b.answer.quotes ?? []);
 }
 
 const isIdentical = (a: Change | undefined, b: Change | undefined) =>
@@ -68,13 +69,23 @@ const isIdentical = (a: Change | undefined, b: Change | undefined) =>
 
 export function contentFrom(given: DraftContent | null | undefined): Map<string, Change> {
   const content = new Map<string, Change>();
-  for (const answer of given?.answers ?? []) content.set(keyOf(answer), answered(answer, answer.value, answer.notes, answer.baseRevision));
+  for (const answer of given?.answers ?? []) content.set(keyOf(answer), answered(answer, answer, answer.baseRevision));
   for (const place of given?.withdrawn ?? []) content.set(keyOf(place), { kind: 'withdrawn', place: placeOf(place) });
   return content;
 }
 
-export function answered(place: Place, value: AnswerValue, notes: string | null | undefined, baseRevision: string | null): Change {
-  return { kind: 'answer', answer: { ...placeOf(place), value, ...(notesOf(notes) === '' ? {} : { notes: notes! }), baseRevision } };
+type Given = { value: AnswerValue; notes?: string | null | undefined; quotes?: QuoteInput[] | null | undefined };
+
+/** As the service returns them: without empty or null members. */
+const normalized = ({ sha256, page, text, rectangles }: QuoteInput): Quote =>
+  ({ sha256, page, text, ...(rectangles?.length ? { rectangles } : {}) });
+
+/** The member `quotes`, if there are any. */
+export const quotesOf = ({ quotes }: Given): { quotes?: Quote[] } => quotes?.length ? { quotes: quotes.map(normalized) } : {};
+
+export function answered(place: Place, given: Given, baseRevision: string | null): Change {
+  const { value, notes } = given;
+  return { kind: 'answer', answer: { ...placeOf(place), value, ...(notes ? { notes } : {}), ...quotesOf(given), baseRevision } };
 }
 
 export function contentTo(content: Content): DraftContent {
@@ -135,4 +146,4 @@ export function overwritten(lower: Content, upper: Content): Map<string, Change>
 }
 
 /** What an answer of a version says, as a change of it that changes nothing. */
-export const changeOf = (view: AnswerView): Change => answered(view, view.value, view.notes, view.revision);
+export const changeOf = (view: AnswerView): Change => answered(view, view, view.revision);

@@ -2,10 +2,11 @@
 // No network and no clock: every step is an assignment that can be read.
 import {
   answered, changeOf, contentFrom, contentTo, difference, differing, elementsAbove, isElement, isTakenAway, keyOf, pick, placeOf,
-  saysTheSame, withAllBelow, type Change, type Content, type Place,
+  quotesOf, saysTheSame, withAllBelow, type Change, type Content, type Place,
 } from './content.js';
 import type {
-  AnswerChange, AnswerValue, AnswerView, AutosaveReceipt, DraftView, PatchDraftRequest, PutDraftRequest, SessionReceipt, SessionView,
+  AnswerChange, AnswerValue, AnswerView, AutosaveReceipt, DraftView, PatchDraftRequest, PutDraftRequest, Quote, QuoteInput,
+  SessionReceipt, SessionView,
 } from './shapes.js';
 import type { Schemas } from '../types.js';
 
@@ -47,6 +48,7 @@ export type Shown = {
   path?: Place['path'];
   value: AnswerValue;
   notes?: string | null;
+  quotes?: Quote[];
   /** Typed, and in no version yet. */
   isChanged: boolean;
   /** What the version says there, and whether that is outdated; null when it says nothing. */
@@ -94,15 +96,16 @@ export class Desk {
 
   /* What the person does. */
 
-  /** notes: left out, those that are there stay. */
-  answer(place: Place, value: AnswerValue, notes?: string | null): void {
+  /** notes, quotes: left out, those that are there stay. */
+  answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[]): void {
     const key = keyOf(place);
     this.#bringBack(place);
     const known = this.base.answers.get(key);
     const before = this.typed.get(key);
     // What was typed before says what it was typed from; it may be older than the version, and then Save must ask.
     const from = before?.kind === 'answer' ? before.answer.baseRevision : known?.revision ?? this.#withdrawn.get(key) ?? null;
-    const change = answered(place, value, notes === undefined ? this.shown(place)?.notes : notes, from);
+    const shown = this.shown(place);
+    const change = answered(place, { value, notes: notes === undefined ? shown?.notes : notes, quotes: quotes ?? shown?.quotes }, from);
     // What was typed and taken back again is no change, unless another form has changed or taken back what the version says.
     if (known !== undefined && !known.outdated && saysTheSame(change, changeOf(known))) this.#drop(key);
     else this.#put(key, change);
@@ -159,9 +162,10 @@ export class Desk {
     if (change === undefined && isTakenAway(place, this.typed)) return null;
     if (change !== undefined) {
       const { value, notes = null } = change.answer;
-      return { ...placeOf(change.answer), value, notes, isChanged: true, saved };
+      return { ...placeOf(change.answer), value, notes, ...quotesOf(change.answer), isChanged: true, saved };
     }
-    return saved === null ? null : { ...placeOf(saved), value: saved.value, notes: saved.notes ?? null, isChanged: false, saved };
+    if (saved === null) return null;
+    return { ...placeOf(saved), value: saved.value, notes: saved.notes ?? null, ...quotesOf(saved), isChanged: false, saved };
   }
 
   allShown(): Shown[] {
@@ -322,13 +326,13 @@ export class Desk {
       return;
     }
     const { answer } = change;
-    this.typed.set(key, answered(answer, answer.value, answer.notes, known?.revision ?? answer.baseRevision));
+    this.typed.set(key, answered(answer, answer, known?.revision ?? answer.baseRevision));
   }
 
   /** Taken back since it was sent: what stood there before is a change of the version now. */
   #keepTaking(key: string, before: AnswerView | undefined): void {
     const known = this.base.answers.get(key);
-    if (before !== undefined) this.typed.set(key, answered(before, before.value, before.notes, known?.revision ?? before.revision));
+    if (before !== undefined) this.typed.set(key, answered(before, before, known?.revision ?? before.revision));
     else if (known !== undefined) this.typed.set(key, { kind: 'withdrawn', place: placeOf(known) });
   }
 
@@ -338,7 +342,7 @@ export class Desk {
       const key = keyOf(element), said = this.#elements.get(key);
       if (this.typed.get(key)?.kind === 'withdrawn') this.#drop(key);
       if (said === undefined || this.typed.has(key) || this.base.answers.has(key)) continue;
-      this.#put(key, answered(element, said.value, said.notes, this.#withdrawn.get(key) ?? said.baseRevision));
+      this.#put(key, answered(element, said, this.#withdrawn.get(key) ?? said.baseRevision));
     }
   }
 
@@ -384,5 +388,5 @@ export class Desk {
 function viewOf(change: Extract<Change, { kind: 'answer' }>, revision: string): AnswerView {
   const { value, notes } = change.answer;
   const place = placeOf(change.answer);
-  return { question: place.question, ...(place.path ? { path: place.path } : {}), value, revision, ...(notes ? { notes } : {}) };
+  return { question: place.question, ...(place.path ? { path: place.path } : {}), value, revision, ...(notes ? { notes } : {}), ...quotesOf(change.answer) };
 }

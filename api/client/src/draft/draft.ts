@@ -15,7 +15,7 @@ import { LocalText } from './local.js';
 import type { ReadFailure, SaveProblem, SaveResult, StepResult } from './outcomes.js';
 import { restore } from './restore.js';
 import { DraftServer, type Both, type SessionPath } from './server.js';
-import type { AnswerValue, FixRequest, SaveRequest, SessionReceipt, StaleAnswer } from './shapes.js';
+import type { AnswerValue, FixRequest, QuoteInput, SaveRequest, SessionReceipt, StaleAnswer } from './shapes.js';
 import { isSameState, type DraftState, type DraftStatus } from './state.js';
 import { Submitter, type SubmitMore, type SubmitName, type SubmitOptions } from './submit.js';
 import type { Channel, Tab } from './tabs.js';
@@ -146,9 +146,9 @@ export class Draft {
 
   /* What the person does. */
 
-  /** notes: the remark beside it; left out, the one that is there stays, and null takes it away. */
-  answer(place: Place, value: AnswerValue, notes?: string | null): void {
-    this.#desk.answer(place, value, notes);
+  /** notes: the remark beside it; left out, the one that is there stays, and null takes it away. Likewise quotes, with `[]`. */
+  answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[]): void {
+    this.#desk.answer(place, value, notes, quotes);
     this.#typed();
   }
 
@@ -167,7 +167,8 @@ export class Draft {
   /** After StaleBase of `answers`: the person has seen both values of one answer and chosen. Then save again. */
   settle(stale: StaleAnswer, choice: 'mine' | 'theirs'): void {
     if (choice === 'theirs' && stale.current === null) this.#desk.withdraw(stale);
-    if (choice === 'theirs' && stale.current !== null) this.#desk.answer(stale, stale.current.value, stale.current.notes ?? null);
+    if (choice === 'theirs' && stale.current !== null)
+      this.#desk.answer(stale, stale.current.value, stale.current.notes ?? null, stale.current.quotes ?? []);
     this.#desk.rebase(stale, stale.current?.revision ?? null);
     this.#typed();
   }
