@@ -5,6 +5,8 @@ CONSOLE_CHECK = $(BUILD)/console
 CONSOLE_SRCS  = $(wildcard web/public/* web/src/*.* web/src/*/*.* api/client/src/*.ts api/client/src/*/*.ts)
 CONSOLE_TESTS = $(wildcard tests/console/*.test.ts)
 ESBUILD       = web/node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts
+PDFJS         = web/node_modules/pdfjs-dist
+PDFJS_LICENSES = $(addprefix pdfjs-dist/,cmaps/LICENSE standard_fonts/LICENSE_FOXIT wasm/LICENSE_*JBIG2 wasm/LICENSE_*OPENJPEG)
 
 CHECK_STAGES += console-types check-console
 CHECK_FULL_STAGES += check-console-full
@@ -27,7 +29,12 @@ web/node_modules/.package-lock.json tests/console/node_modules/.package-lock.jso
 $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json web/node_modules/.package-lock.json
 	@echo '  ESBUILD web'
 	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) console=web/src/main.tsx console=web/src/style.css
-	@cd web/node_modules && tail -n +1 $$(ls -d */* @*/*/* | grep -i '/licen[cs]e' | grep -v esbuild) >$(abspath $(@D))/LICENSES
+	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
+	    web/src/viewer/pdf.ts web/src/viewer/pdf-data.ts
+	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
+	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
+	@cd web/node_modules && tail -n +1 $$(ls -d */* @*/*/* | grep -i '/licen[cs]e' | grep -v -e esbuild -e @napi-rs) \
+	    $(PDFJS_LICENSES) >$(abspath $(@D))/LICENSES
 	@cp web/public/* $(@D)
 
 console-types: client web/node_modules/.package-lock.json

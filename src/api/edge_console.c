@@ -6,55 +6,82 @@
 #include <errno.h>
 #include <jansson.h>
 #include <limits.h>
+#include <pthread.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-:[]"
+#define SCRIPT_ASSET(name)                                                                                             \
+    { "/app/" name, name, "text/javascript; charset=utf-8" }
 
 enum { MAX_FILE_BYTES = 8 * 1024 * 1024 };
-enum { INDEX, SCRIPT, STYLE, ICON, SETTINGS, ASSET_COUNT };
+enum { INDEX, SCRIPT, STYLE, ICON, PDF, PDF_WORKER, PDF_DATA, JPEG_2000_DECODER, FAX_DECODER, SETTINGS, ASSET_COUNT };
 
 static const struct {
     const char *path, *file, *content_type;
 } assets[ASSET_COUNT] = {
     [INDEX] = {"/app/", "index.html", "text/html; charset=utf-8"},
-    [SCRIPT] = {"/app/console.js", "console.js", "text/javascript; charset=utf-8"},
+    [SCRIPT] = SCRIPT_ASSET("console.js"),
     [STYLE] = {"/app/console.css", "console.css", "text/css; charset=utf-8"},
     [ICON] = {"/app/icon.svg", "icon.svg", "image/svg+xml"},
+    [PDF] = SCRIPT_ASSET("pdf.js"),
+    [PDF_WORKER] = SCRIPT_ASSET("pdf-worker.js"),
+    [PDF_DATA] = SCRIPT_ASSET("pdf-data.js"),
+    [JPEG_2000_DECODER] = SCRIPT_ASSET("openjpeg_nowasm_fallback.js"),
+    [FAX_DECODER] = SCRIPT_ASSET("jbig2_nowasm_fallback.js"),
     [SETTINGS] = {"/app/settings.json", NULL, "application/json"},
 };
 
+/*
+ * A file is opened at start-up, so that an upgrade cannot mix two versions. It is read at its first request, because
+ * the PDF viewer takes megabytes. The bytes never change after that.
+ */
 struct content {
+    FILE *file; /* NULL once it is read */
     char *bytes;
     size_t size_bytes;
-    char digest[EVD_UUID_TEXT_BYTES + 1];
+    char digest[EVD_UUID_TEXT_BYTES + 1]; /* empty until the first request */
+};
+
+struct contents {
+    pthread_mutex_t lock; /* held while a request completes an item */
+    struct content items[ASSET_COUNT];
 };
 
 struct evd_console {
-    struct content contents[ASSET_COUNT];
+    struct contents *contents; /* points to `storage`: requests get the console as const */
+    struct contents storage;
     char *policy; /* NULL: off or not installed */
 };
 
 /* Returns 0 or an errno value. */
-static int read_file(const char *path, struct content *content) {
+static int open_file(const char *path, struct content *content) {
     struct stat status;
-    FILE *file = fopen(path, "re");
-    if (file == NULL) return errno;
-    int error = fstat(fileno(file), &status) != 0 ? EIO : status.st_size > MAX_FILE_BYTES ? EFBIG : 0;
-    if (error == 0) {
-        content->size_bytes = (size_t)status.st_size;
-        content->bytes = malloc(content->size_bytes + 1);
-        if (content->bytes == NULL)
-            error = ENOMEM;
-        else if (fread(content->bytes, 1, content->size_bytes, file) != content->size_bytes)
-            error = EIO;
+    content->file = fopen(path, "re");
+    if (content->file == NULL) return errno;
+    if (fstat(fileno(content->file), &status) != 0 || !S_ISREG(status.st_mode)) return EIO;
+    content->size_bytes = (size_t)status.st_size;
+    return status.st_size > MAX_FILE_BYTES ? EFBIG : 0;
+}
+
+/* After a failure the next request tries again. */
+static bool complete(struct content *content) {
+    if (content->digest[0] != '\0') return true;
+    if (content->file != NULL) {
+        if (content->bytes == NULL) content->bytes = malloc(content->size_bytes + 1);
+        if (content->bytes == NULL ||
+            pread(fileno(content->file), content->bytes, content->size_bytes, 0) != (ssize_t)content->size_bytes)
+            return false;
+        (void)fclose(content->file);
+        content->file = NULL;
     }
-    (void)fclose(file);
-    return error;
+    const struct evd_text body = {content->bytes, content->size_bytes};
+    evd_uuid_format(evd_uuid_derive("consoleFile", &body, 1), content->digest);
+    return true;
 }
 
 /* The default is relative to the program, so it fits any prefix. */
-static int read_files(struct evd_console *console, const char *directory, char *ret_error, size_t error_bytes) {
+static int open_files(struct evd_console *console, const char *directory, char *ret_error, size_t error_bytes) {
     char program[PATH_MAX] = "", path[2 * PATH_MAX];
     if (directory[0] == '\0') {
         char *slash = readlink("/proc/self/exe", program, sizeof program - 1) > 0 ? strrchr(program, '/') : NULL;
@@ -63,7 +90,7 @@ static int read_files(struct evd_console *console, const char *directory, char *
     }
     for (int i = 0; i < SETTINGS; i++) {
         (void)snprintf(path, sizeof path, "%s%s/%s", program, directory, assets[i].file);
-        int error = read_file(path, &console->contents[i]);
+        int error = open_file(path, &console->storage.items[i]);
         if (error == 0) continue;
         (void)snprintf(ret_error, error_bytes, "The console's file %s cannot be read: %s.", path, strerror(error));
         return error;
@@ -115,20 +142,19 @@ static bool load(struct evd_console *console, const struct evd_config *config, c
         (void)snprintf(ret_error, error_bytes, "console-client-id needs token-issuer to be the provider's URL.");
         return false;
     }
-    if (read_files(console, directory, ret_error, error_bytes) != 0) return directory[0] == '\0' && !signs_in;
-    console->contents[SETTINGS] = make_settings(config, issuer);
+    if (open_files(console, directory, ret_error, error_bytes) != 0) return directory[0] == '\0' && !signs_in;
+    console->storage.items[SETTINGS] = make_settings(config, issuer);
     console->policy = make_policy(config, issuer);
-    if (console->policy == NULL || console->contents[SETTINGS].bytes == NULL) return false;
-    for (struct content *content = console->contents; content < console->contents + ASSET_COUNT; content++) {
-        const struct evd_text body = {content->bytes, content->size_bytes};
-        evd_uuid_format(evd_uuid_derive("consoleFile", &body, 1), content->digest);
-    }
-    return true;
+    return console->policy != NULL && console->storage.items[SETTINGS].bytes != NULL;
 }
 
 struct evd_console *evd_console_open(const struct evd_config *config, char *ret_error, size_t error_bytes) {
     char error[3 * PATH_MAX] = "Out of memory at start-up.";
     struct evd_console *console = calloc(1, sizeof *console);
+    if (console != NULL) {
+        console->contents = &console->storage;
+        (void)pthread_mutex_init(&console->storage.lock, NULL);
+    }
     if (console != NULL && load(console, config, error, sizeof error)) return console;
     (void)snprintf(ret_error, error_bytes, "%s", error);
     evd_console_close(console);
@@ -137,15 +163,23 @@ struct evd_console *evd_console_open(const struct evd_config *config, char *ret_
 
 void evd_console_close(struct evd_console *console) {
     if (console == NULL) return;
-    for (int i = 0; i < ASSET_COUNT; i++)
-        free(console->contents[i].bytes);
+    for (int i = 0; i < ASSET_COUNT; i++) {
+        if (console->storage.items[i].file != NULL) (void)fclose(console->storage.items[i].file);
+        free(console->storage.items[i].bytes);
+    }
+    (void)pthread_mutex_destroy(&console->storage.lock);
     free(console->policy);
     free(console);
 }
 
 static struct evd_edge_reply *asset_reply(struct evd_edge_request *request, int asset) {
     const struct evd_console *console = request->edge->options.console;
-    const struct content *content = &console->contents[asset];
+    struct content *content = &console->contents->items[asset];
+    (void)pthread_mutex_lock(&console->contents->lock);
+    bool is_complete = complete(content);
+    (void)pthread_mutex_unlock(&console->contents->lock);
+    if (!is_complete)
+        return evd_edge_refuse(request, EVD_NOT_FOUND, EVD_TEXT("This file of the console cannot be read."));
     struct evd_text etag = evd_text_print(&request->exchange->arena, "\"%s\"", content->digest);
     struct evd_text known = evd_http_exchange_header(request->exchange, "If-None-Match");
     bool cached = known.bytes != NULL && memmem(known.bytes, known.size_bytes, etag.bytes, etag.size_bytes) != NULL;

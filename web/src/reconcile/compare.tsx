@@ -7,11 +7,11 @@ import { Questions, SubmitError } from '../form/questions';
 import { SaveStatus } from '../form/save-status';
 import { elementOf, groupBy, keyOf, nodeKeyOf, type Answer, type Node } from '../form/tree';
 import { useForm } from '../form/use-form';
-import { StudyText } from '../review/study';
 import { Button } from '../ui/controls';
 import { count } from '../ui/format';
 import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../ui/layout';
+import { StudySource } from '../viewer/study-source';
 import { Autosave } from './autosave';
 import {
   candidateLabel,
@@ -284,7 +284,7 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
       <Loaded from={page}>
         {(opened) => (
           <div class="columns writing">
-            <StudyText study={opened.record} />
+            <StudySource study={opened.record} />
             <Editor opened={opened} reopen={page.reload} />
           </div>
         )}

@@ -12,6 +12,7 @@ import { Button, Field } from '../ui/controls';
 import { count, titleOf } from '../ui/format';
 import { useNavigate } from '../ui/hooks';
 import { useRead } from '../ui/query';
+import { ScreeningFullText } from '../viewer/screening-full-text';
 import { Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { FormConsensus } from './form-consensus';
 import { candidateLabel } from './resolution';
@@ -127,6 +128,7 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
           <div class="columns reading">
             <div class="stack">
               <StudyText study={record} />
+              <ScreeningFullText study={record} profile={profile.id} />
               <MergedOutcomes study={study} profile={profile.id} />
               <div class="columns">
                 {state.votes?.map((vote, index) => (

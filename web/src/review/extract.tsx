@@ -9,9 +9,9 @@ import { useForm } from '../form/use-form';
 import { Button } from '../ui/controls';
 import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../ui/layout';
+import { StudySource } from '../viewer/study-source';
 import { holdClaim } from './next';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
-import { StudyText } from './study';
 
 type Props = { stage: Schemas['StageView']; study: string };
 
@@ -150,7 +150,7 @@ export function ExtractPage(props: Props) {
       <Loaded from={page}>
         {(opened) => (
           <div class="columns writing">
-            <StudyText study={opened.record} />
+            <StudySource study={opened.record} />
             <Editor {...props} opened={opened} reopen={page.reload} />
           </div>
         )}

@@ -57,6 +57,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
             initial={refused?.body ?? own ?? { notes: skipNotes }}
             baseDecision={own?.id}
             onDecide={vote}
+            onNotRetrieved={advance}
             onSkip={own ? undefined : skip}
           >
             {own && (

@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { StudyText } from '../review/study';
+import { ScreeningFullText } from '../viewer/screening-full-text';
 import { useBallot, type BallotOptions } from './ballot';
 import { BallotFields } from './ballot-fields';
 import { useHighlights } from './highlights';
@@ -14,9 +15,10 @@ type Props = BallotOptions & {
   study: Schemas['StudyView'];
   /** Shown above the study. */
   children?: ComponentChildren;
+  onNotRetrieved: () => void;
 };
 
-export function Desk({ study, children, ...options }: Props) {
+export function Desk({ study, children, onNotRetrieved, ...options }: Props) {
   const ballot = useBallot({ ...options, offersMaybe: true });
   const highlights = useHighlights();
   const criteria = options.profile.definition?.criteria;
@@ -38,6 +40,12 @@ export function Desk({ study, children, ...options }: Props) {
  Children of StudyText stand under its title. */}
         <div class="documents">
           <StudyText study={study} matcher={highlights.matcher} />
+          <ScreeningFullText
+            study={study}
+            profile={options.profile.id}
+            matcher={highlights.matcher}
+            onNotRetrieved={onNotRetrieved}
+          />
         </div>
         <HighlightsCard highlights={highlights} />
       </div>

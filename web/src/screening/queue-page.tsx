@@ -81,6 +81,7 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
           onDecide={(decision) => queue.decide(current, decision)}
           onSkip={(notes) => queue.skip(current, notes)}
           onUndo={undo}
+          onNotRetrieved={() => queue.current === current && queue.pass()}
         >
           {current.unavailable && (
             <Note tone="warn">

@@ -1,0 +1,37 @@
+// Listing, reading and attaching a study's files.
+import type { Schemas } from '@evidenced/client';
+import { ok, type ProjectApi } from '../api';
+import { useProject } from '../context';
+import { useRead } from '../ui/query';
+
+export function useFiles(study: string) {
+  const { api } = useProject();
+  return useRead(['files', study], () => api.get('/studies/{study}/files', { study }));
+}
+
+export function sizeText(bytes: number): string {
+  const power = Math.min(Math.max(Math.floor(Math.log2(bytes || 1) / 10), 1), 3);
+  return `${Math.ceil((10 * bytes) / 1024 ** power) / 10} ${['KiB', 'MiB', 'GiB'][power - 1]}`;
+}
+
+const PART_BYTES = 2 * 1024 * 1024;
+
+/** In parts, so that on a slow connection no request times out and a retry repeats little. */
+export async function readFile(api: ProjectApi, file: Schemas['FileView'], signal?: AbortSignal) {
+  const bytes = new Uint8Array(file.sizeBytes);
+  for (let start = 0; start < bytes.length; start += PART_BYTES) {
+    const range = { start, end: Math.min(start + PART_BYTES, bytes.length) };
+    bytes.set(ok(await api.client.files.get(api.project, file.id, { range, signal })).bytes, start);
+  }
+  return bytes;
+}
+
+/** Checks the limits first, because a browser may report an early refusal as a lost connection. */
+export async function attachFile(api: ProjectApi, study: string, file: File, kind: Schemas['FileKind']): Promise<void> {
+  const { usedBytes, maxProjectBytes, maxFileBytes } = await api.get('/file-storage', {});
+  if (file.size > maxFileBytes)
+    throw new Error(`${file.name} has ${sizeText(file.size)}. The limit for a file is ${sizeText(maxFileBytes)}.`);
+  if (usedBytes + file.size > maxProjectBytes)
+    throw new Error(`The project’s ${sizeText(maxProjectBytes)} for files are used up. Delete some, or ask for more.`);
+  ok(await api.client.files.upload(api.project, study, file, { kind }));
+}

@@ -1,0 +1,54 @@
+// The text of a rendered page, and where its parts are.
+import type { Rectangle } from './passage';
+import { joinLines, rotated, withinPage } from './rectangles';
+
+type Piece = { node: Text; start: number };
+
+/** Valid until the page's text layer changes. Offsets are into `text`, as for `slice`. */
+export class PageText {
+  text = '';
+  readonly #pieces: Piece[] = [];
+
+  /** `rotation` is the page's on the screen, in degrees. */
+  constructor(
+    readonly page: HTMLElement,
+    readonly rotation: number,
+  ) {
+    const layer = page.querySelector('.textLayer');
+    const walker = layer && document.createTreeWalker(layer);
+    for (let node = walker?.nextNode(); node; node = walker?.nextNode()) {
+      if (node instanceof HTMLBRElement) this.text += '\n';
+      if (!(node instanceof Text)) continue;
+      this.#pieces.push({ node, start: this.text.length });
+      this.text += node.data;
+    }
+  }
+
+  /** The part of `range` that is on this page. */
+  offsetsOf(range: Range): [start: number, end: number] {
+    const inside = this.#pieces.filter(({ node }) => range.intersectsNode(node));
+    const [first, last] = [inside[0], inside.at(-1)];
+    if (!first || !last) return [0, 0];
+    return [
+      first.start + (first.node === range.startContainer ? range.startOffset : 0),
+      last.start + (last.node === range.endContainer ? range.endOffset : last.node.length),
+    ];
+  }
+
+  rectangles(start: number, end: number): Rectangle[] {
+    const page = this.page.getBoundingClientRect();
+    if (page.width === 0) return [];
+    const range = document.createRange();
+    const pieces = this.#pieces
+      .filter((piece) => piece.start < end && piece.start + piece.node.length > start && piece.node.data.trim())
+      .map((piece): Rectangle => {
+        range.setStart(piece.node, Math.max(start - piece.start, 0));
+        range.setEnd(piece.node, Math.min(end - piece.start, piece.node.length));
+        const { x, y, width, height } = range.getBoundingClientRect();
+        return [(x - page.x) / page.width, (y - page.y) / page.height, width / page.width, height / page.height];
+      });
+    return joinLines(pieces)
+      .map((line) => withinPage(rotated(line, -this.rotation)))
+      .filter(([, , width, height]) => width > 0 && height > 0);
+  }
+}

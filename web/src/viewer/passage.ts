@@ -1,0 +1,30 @@
+// Passages of a PDF, and the link between the page's viewer and whatever quotes from it.
+
+/** `[x, y, width, height]` in fractions of the unrotated page, from its top left corner. */
+export type Rectangle = [number, number, number, number];
+/** `sha256` identifies the file, and `page` counts from 1. */
+export type Passage = { sha256: string; page: number; text: string; rectangles: Rectangle[] };
+
+let selected: Passage | undefined;
+let show: ((passage: Passage) => void) | undefined;
+
+/**
+ * What the user last selected in the viewer. It lasts until they click in the document or open another file.
+ * A selection over several pages is cut at the end of the first.
+ */
+export const selectedPassage = (): Passage | undefined => selected;
+
+/** Opens the passage's file in the page's viewer, scrolls to the passage and marks it. */
+export const showPassage = (passage: Passage): void => show?.(passage);
+
+export function setSelectedPassage(passage: Passage | undefined): void {
+  selected = passage;
+}
+
+/** Makes `listener` the page's viewer. Returns the function that ends this. */
+export function onShowPassage(listener: (passage: Passage) => void): () => void {
+  show = listener;
+  return () => {
+    if (show === listener) show = undefined;
+  };
+}

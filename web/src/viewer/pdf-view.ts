@@ -1,0 +1,234 @@
+// The pages of one PDF, with search and zoom by pdf.js and our marks above them.
+import { AnnotationEditorType, AnnotationMode, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import {
+  EventBus,
+  FindState,
+  PDFFindController,
+  PDFLinkService,
+  PDFViewer,
+  type PDFPageView,
+} from 'pdfjs-dist/legacy/web/pdf_viewer.mjs';
+import type { Matcher } from '../screening/highlighted';
+import { PageText } from './page-text';
+import type { Passage, Rectangle } from './passage';
+import { rotated } from './rectangles';
+
+type Matches = { current: number; total: number };
+type Layer = 'terms' | 'selected' | 'shown';
+type Options = {
+  container: HTMLDivElement;
+  pdf: PDFDocumentProxy;
+  sha256: string;
+  signal: AbortSignal;
+  /** Called when a public member has changed. */
+  onChange: () => void;
+  onSelect: (passage: Passage | undefined) => void;
+};
+
+const FIT = 'page-width';
+
+export class PdfView {
+  page = 1;
+  readonly pageCount: number;
+  /** Missing without a search, and until its first result. */
+  matches?: Matches;
+  readonly failedPages = new Set<number>();
+  readonly #options: Options;
+  readonly #events = new EventBus();
+  readonly #viewer: PDFViewer;
+  readonly #passages: { selected?: Passage; shown?: Passage } = {};
+  #matcher?: Matcher;
+  #query = '';
+
+  /** Rejects if the first page cannot be read. */
+  static async open(options: Options): Promise<PdfView> {
+    const view = new PdfView(options);
+    await new Promise((resolve, reject) => {
+      view.#events.on('pagesinit', resolve);
+      view.#viewer.pagesPromise.catch((cause: unknown) =>
+        reject(new Error('This PDF is damaged: its pages cannot be read.', { cause })),
+      );
+    });
+    view.fitWidth();
+    return view;
+  }
+
+  private constructor(options: Options) {
+    const { container, pdf, signal } = (this.#options = options);
+    const eventBus = this.#events;
+    const linkService = new PDFLinkService({ eventBus });
+    const settings = {
+      container,
+      eventBus,
+      linkService,
+      findController: new PDFFindController({ eventBus, linkService }),
+      annotationMode: AnnotationMode.ENABLE,
+      annotationEditorMode: AnnotationEditorType.DISABLE,
+      enableAutoLinking: false,
+      enableSelectionRendering: false,
+      removePageBorders: true,
+      abortSignal: signal,
+    };
+    this.#viewer = new PDFViewer(settings);
+    this.pageCount = pdf.numPages;
+    this.#followViewer();
+    this.#followUser();
+    linkService.setViewer(this.#viewer);
+    linkService.setDocument(pdf);
+    this.#viewer.setDocument(pdf);
+    signal.addEventListener('abort', () => this.#viewer.setDocument(null));
+  }
+
+  zoom(steps: number): void {
+    this.#viewer.updateScale({ steps });
+  }
+
+  fitWidth(): void {
+    this.#viewer.currentScaleValue = FIT;
+  }
+
+  rotate(): void {
+    this.#viewer.pagesRotation = (this.#viewer.pagesRotation + 90) % 360;
+  }
+
+  /** The same query again goes to the next or the previous match. */
+  find(query: string, findPrevious = false): void {
+    const type = query === this.#query ? 'again' : '';
+    this.#query = query;
+    this.#events.dispatch('find', { type, query, findPrevious, highlightAll: true, matchDiacritics: false });
+  }
+
+  highlight(matcher: Matcher | undefined): void {
+    this.#matcher = matcher;
+    for (let page = 1; page <= this.pageCount; page++) this.#markTerms(page);
+  }
+
+  async show(passage: Passage): Promise<void> {
+    const { container, signal } = this.#options;
+    // A page has the size and rotation of the first until it is loaded.
+    await this.#viewer.pagesPromise;
+    if (signal.aborted || !this.#pageView(passage.page)) return;
+    this.#viewer.currentPageNumber = passage.page;
+    this.#setPassage('shown', passage);
+    const mark = container.querySelector('.shown > *')?.getBoundingClientRect();
+    const frame = container.getBoundingClientRect();
+    if (mark) container.scrollBy(mark.x - frame.x - frame.width / 8, mark.y - frame.y - frame.height / 3);
+    container.scrollIntoView({ block: 'nearest' });
+  }
+
+  #followViewer(): void {
+    const on = <T>(name: string, listener: (event: T) => void) =>
+      this.#events.on(name, (event: T) => {
+        listener(event);
+        this.#options.onChange();
+      });
+    on<{ pageNumber: number }>('pagechanging', ({ pageNumber }) => (this.page = pageNumber));
+    on<{ matchesCount: Matches }>('updatefindmatchescount', ({ matchesCount }) => {
+      if (matchesCount.total > 0) this.matches = matchesCount;
+    });
+    on<{ state: number; matchesCount: Matches }>('updatefindcontrolstate', ({ state, matchesCount }) => {
+      const isKnown = this.#query && (state === FindState.NOT_FOUND || matchesCount.total > 0);
+      this.matches = isKnown && state !== FindState.PENDING ? matchesCount : undefined;
+    });
+    on<{ pageNumber: number; error?: unknown }>('pagerendered', ({ pageNumber, error }) => {
+      if (error) this.failedPages.add(pageNumber);
+    });
+    // pdf.js empties a page whenever it draws it again.
+    on<{ pageNumber: number }>('textlayerrendered', ({ pageNumber }) => {
+      this.#markTerms(pageNumber);
+      this.#markPassage('selected', pageNumber);
+      this.#markPassage('shown', pageNumber);
+    });
+  }
+
+  #followUser(): void {
+    const { container, signal, onSelect } = this.#options;
+    const select = (passage: Passage | undefined) => {
+      this.#setPassage('selected', passage);
+      onSelect(passage);
+    };
+    const keepSelection = () => {
+      const passage = this.#readSelection();
+      if (passage) select(passage);
+      return passage;
+    };
+    document.addEventListener('selectionchange', keepSelection, { signal });
+    container.firstElementChild!.addEventListener('click', () => keepSelection() ?? select(undefined), { signal });
+    const resizing = new ResizeObserver(() => {
+      if (container.clientWidth > 0 && this.#viewer.currentScaleValue === FIT) this.fitWidth();
+      this.#viewer.update();
+    });
+    resizing.observe(container);
+    signal.addEventListener('abort', () => {
+      resizing.disconnect();
+      onSelect(undefined);
+    });
+  }
+
+  #readSelection(): Passage | undefined {
+    const { container, sha256 } = this.#options;
+    const selection = getSelection();
+    if (!selection || selection.isCollapsed || !container.contains(selection.anchorNode)) return undefined;
+    const range = selection.getRangeAt(0).cloneRange();
+    // Firefox splits a selection into several ranges.
+    const last = selection.getRangeAt(selection.rangeCount - 1);
+    range.setEnd(last.endContainer, last.endOffset);
+    for (let page = 1; page <= this.pageCount; page++) {
+      if (!range.intersectsNode(this.#pageView(page)!.div)) continue;
+      const pageText = this.#textOf(page);
+      const [start, end] = pageText.offsetsOf(range);
+      const text = plainText(pageText.text.slice(start, end));
+      if (text) return { sha256, page, text, rectangles: pageText.rectangles(start, end) };
+    }
+    return undefined;
+  }
+
+  #pageView(page: number): PDFPageView | undefined {
+    return this.#viewer.getPageView(page - 1) as PDFPageView | undefined;
+  }
+
+  #textOf(page: number): PageText {
+    const { div, viewport } = this.#pageView(page)!;
+    return new PageText(div, viewport.rotation);
+  }
+
+  #setPassage(layer: 'selected' | 'shown', passage: Passage | undefined): void {
+    const previous = this.#passages[layer];
+    this.#passages[layer] = passage;
+    for (const changed of [previous, passage]) if (changed) this.#markPassage(layer, changed.page);
+  }
+
+  #markPassage(layer: 'selected' | 'shown', page: number): void {
+    const passage = this.#passages[layer];
+    this.#mark(layer, page, passage?.page === page ? passage.rectangles.map((rectangle) => ['', rectangle]) : []);
+  }
+
+  #markTerms(page: number): void {
+    if (!this.#pageView(page)) return;
+    const pageText = this.#textOf(page);
+    const marks = (this.#matcher?.(pageText.text) ?? []).flatMap(({ start, end, kind }) =>
+      pageText.rectangles(start, end).map((rectangle): [string, Rectangle] => [kind, rectangle]),
+    );
+    this.#mark('terms', page, marks);
+  }
+
+  #mark(name: Layer, page: number, marks: [className: string, Rectangle][]): void {
+    const { div, viewport } = this.#pageView(page)!;
+    div.querySelector(`.pdf-marks.${name}`)?.remove();
+    if (marks.length === 0) return;
+    const layer = Object.assign(document.createElement('div'), { className: `pdf-marks ${name}` });
+    for (const [className, rectangle] of marks) {
+      const [left, top, width, height] = rotated(rectangle, viewport.rotation).map((part) => `${100 * part}%`);
+      const mark = layer.appendChild(Object.assign(document.createElement('div'), { className }));
+      Object.assign(mark.style, { left, top, width, height });
+    }
+    div.append(layer);
+  }
+}
+
+/** Spells out ligatures only: full normalisation would turn 10² into 102. */
+const plainText = (text: string): string =>
+  text
+    .replace(/[\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
