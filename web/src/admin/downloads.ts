@@ -37,6 +37,16 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
       },
     ],
   },
+  {
+    title: 'Quotes for exclusions',
+    about: 'The passages that support exclusions, with their pages.',
+    files: [
+      {
+        name: 'exclusion-quotes.csv',
+        load: ({ api, names }) => api.file('/exports/exclusion-quotes.csv', {}, { names }),
+      },
+    ],
+  },
 ];
 
 function tables(table: 'answers' | 'series', gold: boolean): DownloadFile<FormScope>[] {
@@ -46,8 +56,17 @@ function tables(table: 'answers' | 'series', gold: boolean): DownloadFile<FormSc
   }));
 }
 
+function quotes(gold: boolean): DownloadFile<FormScope> {
+  return {
+    name: `${gold ? 'final-' : ''}quotes.csv`,
+    label: gold ? 'Final' : 'Reviewers’',
+    load: ({ api, form, names }) => api.file('/forms/{form}/exports/quotes.csv', { form }, { gold, names }),
+  };
+}
+
 export const FORM_DOWNLOADS: DownloadRow<FormScope>[] = [
   { title: 'Final answers', about: 'One reconciled set per study.', files: tables('answers', true) },
   { title: 'Final time series', about: 'One row per reconciled time point.', files: tables('series', true) },
   { title: 'Reviewers’ answers', about: 'Every completed form.', files: tables('answers', false) },
+  { title: 'Quotes', about: 'The passage and page behind each answer, as CSV.', files: [quotes(true), quotes(false)] },
 ];

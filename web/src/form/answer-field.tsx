@@ -1,5 +1,6 @@
-// One answer: its control and its note. Every answer, in a list or a grid, is drawn through this component.
+// One answer: its control, note and quotes. Every answer, in a list or a grid, is drawn through this component.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { QuoteField } from '../quotes/quote-field';
 import type { NodeProps } from './editor';
 import { Input } from './inputs';
 import { useTopic } from './use-form';
@@ -12,9 +13,9 @@ export function AnswerField({ node: { question, path, answer }, editor: { form }
   const noteBox = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => (noteOpen ? noteBox.current?.focus() : undefined), [noteOpen]);
   useTopic(form, question.target);
-  // Retyping a value withdraws the answer for a moment, which must not cost its note.
-  const notes = useRef<string | null>(null);
-  if (answer) notes.current = answer.notes ?? null;
+  // Retyping a value withdraws the answer for a moment, which must not cost its note and quotes.
+  const last = useRef(answer);
+  if (answer) last.current = answer;
   return (
     <>
       <Input
@@ -23,7 +24,7 @@ export function AnswerField({ node: { question, path, answer }, editor: { form }
         value={answer?.value}
         invalid={invalid}
         compact={compact}
-        onChange={(value) => form.change(place, value, notes.current)}
+        onChange={(value) => form.change(place, value, last.current?.notes ?? null, last.current?.quotes)}
       />
       {answer &&
         (noteOpen || answer.notes ? (
@@ -34,7 +35,7 @@ export function AnswerField({ node: { question, path, answer }, editor: { form }
               rows={1}
               value={answer.notes ?? ''}
               onFocus={() => setNoteOpen(true)}
-              onInput={(event) => form.change(place, answer.value, event.currentTarget.value || null)}
+              onInput={(event) => form.change(place, answer.value, event.currentTarget.value || null, answer.quotes)}
             />
           </label>
         ) : (
@@ -42,6 +43,14 @@ export function AnswerField({ node: { question, path, answer }, editor: { form }
             Add note
           </button>
         ))}
+      {answer && (
+        <QuoteField
+          quotes={answer.quotes ?? []}
+          onChange={(quotes) => form.change(place, answer.value, answer.notes, quotes)}
+        >
+          Add quote
+        </QuoteField>
+      )}
     </>
   );
 }

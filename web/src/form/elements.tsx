@@ -30,7 +30,12 @@ export function Elements({ node, editor }: NodeProps) {
       element &&
       (!filled ||
         (await askToConfirm(`Remove “${form.tree.describe(element.answer)}” and the answers under it?`, 'Remove')));
-    form.change(placeOf(id), removes ? undefined : (element?.answer.value ?? true), element?.answer.notes);
+    form.change(
+      placeOf(id),
+      removes ? undefined : (element?.answer.value ?? true),
+      element?.answer.notes,
+      element?.answer.quotes,
+    );
     if (removes) actions.current?.querySelector('button')?.focus();
   }
 
@@ -54,7 +59,7 @@ export function Elements({ node, editor }: NodeProps) {
           aria-label={`${question.label}: name`}
           placeholder="Name"
           value={String(answer.value)}
-          onInput={(event) => form.change(answer, event.currentTarget.value, answer.notes)}
+          onInput={(event) => form.change(answer, event.currentTarget.value, answer.notes, answer.quotes)}
         />
         <Button kind="quiet" onClick={() => toggle(elementOf(answer)!)}>
           Remove

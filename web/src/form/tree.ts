@@ -1,10 +1,11 @@
 // Which questions a form asks, given the answers so far. The server applies the same rules on Complete.
 import type { Place, Schemas } from '@evidenced/client';
+import type { Quote } from '../quotes/quote';
 
 export type Question = Schemas['Question'];
 export type Value = Schemas['AnswerValue'];
 export type Path = Schemas['PathStep'][];
-export type Answer = Place & { value: Value; notes?: string | null };
+export type Answer = Place & { value: Value; notes?: string | null; quotes?: Quote[] | null };
 export type Option = Schemas['QuestionOption'];
 
 /** A question at one path. An element is an instance of a unit, or a chosen option of a split question. */
@@ -38,7 +39,8 @@ export function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[
   return groups;
 }
 
-const contentOf = (answer?: Answer): string => JSON.stringify([answer?.value, answer?.notes || null]);
+export const contentOf = (answer?: Answer | null): string =>
+  JSON.stringify([answer?.value, answer?.notes || null, answer?.quotes ?? []]);
 
 export class FormTree {
   readonly roots: Node[];
@@ -83,7 +85,7 @@ export class FormTree {
   }
 
   /** Applies an edit in constant time. Returns false, and changes nothing, if it may change which questions are asked. */
-  patch(place: Place, value: Value | undefined, notes?: string | null): boolean {
+  patch(place: Place, value: Value | undefined, notes?: string | null, quotes?: Quote[] | null): boolean {
     if (!this.asks(place)) return false;
     const key = keyOf(place);
     const node = this.#asked.get(nodeKeyOf(place))!;
@@ -92,11 +94,12 @@ export class FormTree {
     if (before && value !== undefined) {
       const selects = node.question.kind === 'boolean' || node.question.options?.length;
       if (decides && selects && before.value !== value) return false;
-      Object.assign(before, { value, notes });
+      Object.assign(before, { value, notes, quotes });
       return true;
     }
     if (decides) return false;
-    node.answer = value === undefined ? undefined : { question: place.question, path: place.path, value, notes };
+    node.answer =
+      value === undefined ? undefined : { question: place.question, path: place.path, value, notes, quotes };
     if (node.answer) this.#answers.set(key, node.answer);
     else this.#answers.delete(key);
     return true;

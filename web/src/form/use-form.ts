@@ -1,11 +1,12 @@
 // A form that is being filled in. A key press redraws one answer, whatever the size of the form.
 import type { Place } from '@evidenced/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Quote } from '../quotes/quote';
 import { useRedraw } from '../ui/hooks';
 import { elementOf, FormTree, nodeKeyOf, type Answer, type Question, type Value } from './tree';
 
 /** An undefined value withdraws the answer. */
-export type Change = (place: Place, value: Value | undefined, notes?: string | null) => void;
+export type Change = (place: Place, value: Value | undefined, notes?: string | null, quotes?: Quote[] | null) => void;
 
 /** Where the answers are stored. */
 type Source<A> = { read: () => A[]; write: Change };
@@ -35,9 +36,9 @@ export class LiveForm<A extends Answer = Answer> {
     if (next === 'rebuild' || !this.tree.holds(this.lastRead)) this.tree = new FormTree(questions, this.lastRead);
   }
 
-  readonly change: Change = (place, value, notes) => {
-    this.#source.write(place, value, notes);
-    this.#next = this.#next !== 'rebuild' && this.tree.patch(place, value, notes) ? 'keep' : 'rebuild';
+  readonly change: Change = (place, value, notes, quotes) => {
+    this.#source.write(place, value, notes, quotes);
+    this.#next = this.#next !== 'rebuild' && this.tree.patch(place, value, notes, quotes) ? 'keep' : 'rebuild';
     this.edited.add(nodeKeyOf(place));
     this.notify(nodeKeyOf(place));
     if (elementOf(place)) this.notify(place.question);

@@ -7,6 +7,7 @@ import { Questions, SubmitError } from '../form/questions';
 import { SaveStatus } from '../form/save-status';
 import { elementOf, groupBy, keyOf, nodeKeyOf, type Answer, type Node } from '../form/tree';
 import { useForm } from '../form/use-form';
+import { QuoteList } from '../quotes/quote-list';
 import { Button } from '../ui/controls';
 import { count } from '../ui/format';
 import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
@@ -197,8 +198,11 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
           decided={decided.has(keyOf(row))}
           final={tree.answerAt(row)}
           describe={(answer) => tree.describe(answer, instances)}
-          onPick={(given) => form.change(row, given?.value, given?.notes)}
+          onPick={(given) => form.change(row, given?.value, given?.notes, given?.quotes)}
         />
+        {row.values.map(({ candidate, quotes }) => (
+          <QuoteList quotes={quotes} author={`Reviewer ${candidate}`} />
+        ))}
         {question.kind === 'unit' && !tree.answerAt(row) && pairButtons(row, here)}
       </>
     ));

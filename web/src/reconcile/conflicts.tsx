@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { Assignment } from '../leading/assignment';
 import { MergedOutcomes } from '../leading/merged-outcomes';
+import { QuoteList } from '../quotes/quote-list';
 import { DecisionPanel, loadScreening, type Decision } from '../review/decision';
 import { StudyText } from '../review/study';
 import { reasonText } from '../screening/vote';
@@ -98,6 +99,7 @@ function Vote({
     <Card title={`Reviewer ${label}`} actions={<VoteBadge vote={vote} />}>
       {vote.reason && <p>{reasonText(vote, profile)}</p>}
       {vote.notes && <p class="muted lines">{vote.notes}</p>}
+      <QuoteList quotes={vote.quotes} />
     </Card>
   );
 }

@@ -1,6 +1,7 @@
 // A reconciler's choices, laid over the answers that the reviewers agree on. Pure.
 import type { Place, Schemas } from '@evidenced/client';
 import { elementOf, keyOf, type Answer, type FormTree, type Value } from '../form/tree';
+import { mergeQuotes, type Quote } from '../quotes/quote';
 
 export type Resolution = Schemas['ResolutionInput'];
 export type Row = Schemas['ComparisonRow'];
@@ -15,7 +16,7 @@ export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
 /** Equal for resolutions that say the same, whichever members the server added or left out. */
 export const fingerprint = ({ answers, withdrawn, pairs, unpaired }: Resolution): string =>
   JSON.stringify([
-    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null]),
+    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null, answer.quotes ?? []]),
     withdrawn?.map(keyOf) ?? [],
     pairs?.map(({ instance, sameAs }) => [instance, sameAs]) ?? [],
     unpaired?.map(({ instance, candidate }) => [instance, candidate]) ?? [],
@@ -30,6 +31,7 @@ export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
       path,
       value: values[0]!.value,
       notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null,
+      quotes: mergeQuotes(values.map(({ quotes }) => quotes ?? [])),
     }));
   return [...agreed, ...resolution.answers];
 }
@@ -40,13 +42,14 @@ export function choose(
   { question, path }: Place,
   value: Value | undefined,
   notes?: string | null,
+  quotes?: Quote[] | null,
 ): Resolution {
   const key = keyOf({ question, path }),
     others = (place: Place) => keyOf(place) !== key;
   const answers = resolution.answers.filter(others),
     withdrawn = resolution.withdrawn?.filter(others) ?? [];
   if (value === undefined) withdrawn.push({ question, path });
-  else answers.push({ question, path, value, notes, baseRevision: null });
+  else answers.push({ question, path, value, notes, quotes, baseRevision: null });
   return { ...resolution, answers, withdrawn };
 }
 

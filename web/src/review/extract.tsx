@@ -64,7 +64,8 @@ function Editor({
     canEdit = draft.state.canEdit && !archived;
   const form = useForm(questions, {
     read: () => draft.allShown(),
-    write: (place, value, notes) => (value === undefined ? draft.withdraw(place) : draft.answer(place, value, notes)),
+    write: (place, value, notes, quotes) =>
+      value === undefined ? draft.withdraw(place) : draft.answer(place, value, notes, quotes ?? []),
   });
   const { tree } = form;
   const shared = { draft, tree, action };

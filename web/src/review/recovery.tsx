@@ -2,7 +2,7 @@
 import type { Draft, Shown } from '@evidenced/client';
 import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
-import type { Answer, FormTree } from '../form/tree';
+import { contentOf, type Answer, type FormTree } from '../form/tree';
 import { Button } from '../ui/controls';
 import { dateTime } from '../ui/format';
 import { useLoad, type Action } from '../ui/hooks';
@@ -18,6 +18,7 @@ const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) =>
     {answers.map((answer) => (
       <li>
         {tree.label(answer)}: <b>{tree.describe(answer)}</b> {answer.notes}
+        {answer.quotes?.map(({ page, text }) => ` “${text}” (page ${page})`)}
       </li>
     ))}
   </ul>
@@ -65,8 +66,7 @@ export function ConflictCopies({ draft, tree, action }: Props) {
       ),
     [draft, draft.state.canEdit, action.busy],
   );
-  const textOf = (answer: Answer | null) => JSON.stringify([answer?.value, answer?.notes || null]);
-  const differs = (answer: Answer) => textOf(answer) !== textOf(draft.shown(answer));
+  const differs = (answer: Answer) => contentOf(answer) !== contentOf(draft.shown(answer));
   return (
     <>
       {copies.value?.map(({ copy, content }) => (

@@ -1,10 +1,11 @@
 import { Checkboxes } from '../form/inputs';
+import { QuoteField } from '../quotes/quote-field';
 import { Choice } from '../ui/controls';
 import { toggled } from '../ui/format';
 import type { Ballot } from './ballot';
 
-/** The reason for an exclusion, and the note. */
-export function BallotFields({ ballot: { profile, entered, enter, fields } }: { ballot: Ballot }) {
+/** The reason and the quotes for an exclusion, and the note. */
+export function BallotFields({ ballot: { profile, subject, entered, enter, fields } }: { ballot: Ballot }) {
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
   const { reason, notes } = entered;
   const subReasons = entered.subReasons ?? [];
@@ -35,6 +36,9 @@ export function BallotFields({ ballot: { profile, entered, enter, fields } }: { 
           onToggle={(id) => enter({ subReasons: toggled(subReasons, id) })}
         />
       )}
+      <QuoteField key={subject} quotes={entered.quotes ?? []} onChange={(quotes) => enter({ quotes })}>
+        Add quote for exclusion <kbd aria-hidden>Q</kbd>
+      </QuoteField>
       <label class="field">
         <strong>
           Note <kbd aria-hidden>N</kbd>

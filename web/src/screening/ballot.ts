@@ -6,7 +6,7 @@ import { useAction, type Action } from '../ui/hooks';
 import { useShortcuts } from './shortcuts';
 import type { Decision, VoteChoice } from './vote';
 
-export type Entered = Pick<Decision, 'reason' | 'subReasons' | 'notes'>;
+export type Entered = Pick<Decision, 'reason' | 'subReasons' | 'notes' | 'quotes'>;
 
 export type BallotOptions = {
   profile: Schemas['ProfileView'];
@@ -23,6 +23,7 @@ export type BallotOptions = {
 
 export type Ballot = {
   profile: Schemas['ProfileView'];
+  subject: unknown;
   action: Action;
   entered: Entered;
   enter: (changes: Entered) => void;
@@ -57,6 +58,7 @@ export function useBallot(options: BallotOptions): Ballot {
       baseDecision,
       notes,
       ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
+      ...(choice === 'exclude' && { quotes: entered.quotes }),
     });
   }
 
@@ -84,6 +86,7 @@ export function useBallot(options: BallotOptions): Ballot {
       ]),
     ),
     n: () => fields.current?.querySelector('textarea')?.focus(),
+    q: () => fields.current?.querySelector<HTMLElement>('.add-quote')?.click(),
   });
-  return { profile, action, entered, enter, commands, fields };
+  return { profile, subject, action, entered, enter, commands, fields };
 }
