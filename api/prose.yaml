@@ -56,7 +56,8 @@ description: |
   - **Responses may gain** optional members and enum values within `/v1`. Ignore unknown ones.
   - **Lists** are paginated: pass `next` as `cursor` until it is null. The order is stable, and nothing is skipped or repeated.
     Items added during paging may or may not appear.
-  - **Reads** carry an `ETag`; send it as `If-None-Match` and get a 304 when nothing changed. Immutable versions may be
+  - **Reads** carry an `ETag`, except an export that is sent in several parts; send it as `If-None-Match` and get a 304
+    when nothing changed. Immutable versions may be
     cached indefinitely; everything else is `no-store`. Every `GET` route supports `HEAD`, and `OPTIONS` lists a route's methods.
   - **Blinding**: a reviewer sees counts and their own entry, never what other reviewers answered or decided.
     Administrators and reconcilers see members.

@@ -5,6 +5,7 @@ import { Caller, newKey, ok } from './support/caller.js';
 import { operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
 import { someGold, taskPath } from './support/gold.js';
+import { questions } from './support/results.js';
 import { Review } from './support/review.js';
 import { until } from './locks/cluster.js';
 import { readdirSync } from 'node:fs';
@@ -181,13 +182,22 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
       return `${review.path}/bulk-updates/${(await anna.finish(`${review.path}/bulk-updates?dryRun=true`, file)).json.id}/rows`;
     },
   };
+  const measured = await Review.create(daemon);
+  await measured.addForm({ target: 1 }, questions);
+  await measured.admin.post(`${measured.path}/members`, { investigatorId: anna.id, roles: ['admin'] });
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
     if (operation.operationId === 'getLock' && process.env['EVIDENCED_TEST_STORE'] === 'mongodb') continue; // needs a home map there
-    const at = (await prepared[operation.operationId]?.()) ?? review.filled(path, ids);
+    const needsMeasures = /exports\/(effects|left-out|risk-of-bias)/.test(path);
+    const at = (await prepared[operation.operationId]?.()) ?? (needsMeasures ? measured : review).filled(path, needsMeasures ? {} : ids);
     const first = await anna.get(at);
     assert.equal(first.status, 200, `${operation.operationId}: ${first.text}`);
     const etag = first.headers.get('etag')!;
+    if (first.headers.get('transfer-encoding') === 'chunked') { // its digest is not known when its head is sent
+      assert.match(operation.responses['200'].description, /Streamed/, operation.operationId);
+      assert.deepEqual([etag, (await anna.ask('HEAD', at)).status, first.headers.get('cache-control')], [null, 200, 'no-store']);
+      continue;
+    }
     for (const known of [etag, `W/${etag}`, `"other", ${etag}`, '*']) assert.equal((await anna.get(at, { 'If-None-Match': known })).status, 304, `${operation.operationId} ${known}`);
     assert.equal((await anna.get(at, { 'If-None-Match': '"other"' })).status, 200);
     const head = await anna.ask('HEAD', at);

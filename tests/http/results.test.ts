@@ -11,7 +11,7 @@ import { approve, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { merge, split } from './support/merging.js';
 import { posted, republish } from './support/publishing.js';
-import { cells, complete, exported, type Tree } from './support/results.js';
+import { cells, complete, exported, questions, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -20,16 +20,6 @@ let daemon: Daemon;
 before(async () => { daemon = await Daemon.start(); });
 after(() => daemon.done());
 
-const scale = [{ id: 'a', label: 'Low risk' }, { id: 'b', label: 'High risk' }];
-const questions: Schemas['QuestionInput'][] = [
-  { id: 'blinding', label: 'Blinding <b> & co', kind: 'choice', options: scale, measures: 'biasDomain' },
-  { id: 'overall', label: 'All in all', kind: 'choice', options: scale, measures: 'biasOverall' },
-  { id: 'arm', label: 'Arms', kind: 'unit', measures: 'arm' },
-  { id: 'control', label: 'Control?', kind: 'boolean', unit: 'arm', measures: 'control' },
-  { id: 'n', label: 'Size', kind: 'integer', unit: 'arm', measures: 'participants' },
-  { id: 'deaths', label: 'Deaths', kind: 'integer', unit: 'arm', measures: 'events' },
-  { id: 'pain', label: 'Pain', kind: 'series', unit: 'arm', measures: 'se' },
-];
 const files = ['results.csv', 'results-codebook.csv', 'effects.csv', 'left-out.csv', 'risk-of-bias.csv', 'risk-of-bias-traffic-light.svg', 'risk-of-bias-summary.svg'];
 const trial = (treatment: Tree = {}, control: Tree = {}): Tree => ({
   blinding: 'a', overall: 'b',

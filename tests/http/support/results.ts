@@ -9,6 +9,18 @@ import { body } from './screening.js';
 export type Tree = { [question: string]: Schemas['AnswerValue'] | { instances: Tree[] } };
 type Change = Schemas['SaveRequest']['answers'];
 
+const scale = [{ id: 'a', label: 'Low risk' }, { id: 'b', label: 'High risk' }];
+/** A form that every export for analysis can be made of. */
+export const questions: Schemas['QuestionInput'][] = [
+  { id: 'blinding', label: 'Blinding <b> & co', kind: 'choice', options: scale, measures: 'biasDomain' },
+  { id: 'overall', label: 'All in all', kind: 'choice', options: scale, measures: 'biasOverall' },
+  { id: 'arm', label: 'Arms', kind: 'unit', measures: 'arm' },
+  { id: 'control', label: 'Control?', kind: 'boolean', unit: 'arm', measures: 'control' },
+  { id: 'n', label: 'Size', kind: 'integer', unit: 'arm', measures: 'participants' },
+  { id: 'deaths', label: 'Deaths', kind: 'integer', unit: 'arm', measures: 'events' },
+  { id: 'pain', label: 'Pain', kind: 'series', unit: 'arm', measures: 'se' },
+];
+
 export function flatten(tree: Tree, path: Schemas['PathStep'][] = []): NonNullable<Change> {
   return Object.entries(tree).flatMap(([question, value]) =>
     typeof value === 'object' && 'instances' in value
