@@ -1,6 +1,7 @@
 #include "evidenced/base/text.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/ascii.h"
 
 #include <stdarg.h>
 
@@ -12,14 +13,10 @@ bool evd_text_equal(struct evd_text a, struct evd_text b) {
     return a.size_bytes == b.size_bytes && (a.size_bytes == 0 || memcmp(a.bytes, b.bytes, a.size_bytes) == 0);
 }
 
-static char lower(char c) {
-    return (char)(c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c);
-}
-
 bool evd_text_equal_ignoring_case(struct evd_text a, struct evd_text b) {
     if (a.size_bytes != b.size_bytes) return false;
     for (size_t i = 0; i < a.size_bytes; i++)
-        if (lower(a.bytes[i]) != lower(b.bytes[i])) return false;
+        if (evd_ascii_lower(a.bytes[i]) != evd_ascii_lower(b.bytes[i])) return false;
     return true;
 }
 

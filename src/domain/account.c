@@ -1,5 +1,6 @@
 #include "evidenced/domain/account.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/domain/notice.h"
 
 #include <assert.h>
@@ -35,10 +36,8 @@ evd_uuid evd_address_owner_id(struct evd_text address) {
     char lower[EVD_MAIL_ADDRESS_BYTES];
     assert(address.size_bytes <= sizeof lower);
     if (address.size_bytes == 0) return evd_uuid_nil();
-    for (size_t i = 0; i < address.size_bytes; i++) {
-        char byte = address.bytes[i];
-        lower[i] = (char)(byte >= 'A' && byte <= 'Z' ? byte - 'A' + 'a' : byte);
-    }
+    for (size_t i = 0; i < address.size_bytes; i++)
+        lower[i] = evd_ascii_lower(address.bytes[i]);
     return evd_uuid_derive("addressOwner", &(struct evd_text){lower, address.size_bytes}, 1);
 }
 

@@ -1,6 +1,7 @@
 #include "domain/alignment.h"
 
 #include "domain/answer_private.h"
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/records/keys.h"
 
@@ -67,7 +68,7 @@ int evd_answer_outermost_first(const void *a, const void *b) {
 static struct evd_text fold_ascii(struct evd_text name, struct evd_arena *arena) {
     char *folded = EVD_NEW_ARRAY(arena, char, name.size_bytes + 1);
     for (size_t i = 0; i < name.size_bytes; i++)
-        folded[i] = (char)(name.bytes[i] >= 'A' && name.bytes[i] <= 'Z' ? name.bytes[i] - 'A' + 'a' : name.bytes[i]);
+        folded[i] = evd_ascii_lower(name.bytes[i]);
     return (struct evd_text){folded, name.size_bytes};
 }
 

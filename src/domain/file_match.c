@@ -1,5 +1,6 @@
 #include "evidenced/domain/file_match.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/file.h"
 #include "evidenced/domain/study_identity.h"
@@ -40,7 +41,7 @@ static struct evd_text key_of(struct evd_text text, struct evd_arena *arena) {
         const char *at = text.bytes + i;
         bool is_escape = *at == '%' && i + 2 < text.size_bytes && isxdigit((uint8_t)at[1]) && isxdigit((uint8_t)at[2]);
         if (is_word_byte(*at))
-            key[size_bytes++] = (char)tolower((uint8_t)*at);
+            key[size_bytes++] = evd_ascii_lower(*at);
         else if (size_bytes > 0 && key[size_bytes - 1] != '-')
             key[size_bytes++] = '-';
         if (is_escape) i += 2;
@@ -58,7 +59,7 @@ static struct evd_text path_key_of(struct evd_text path, struct evd_arena *arena
         if (end == start || evd_text_equal(slice(path, start, end), EVD_TEXT("."))) continue;
         evd_buffer_add_byte(&key, '/');
         for (size_t i = start; i < end; i++)
-            evd_buffer_add_byte(&key, (uint8_t)tolower((uint8_t)path.bytes[i]));
+            evd_buffer_add_byte(&key, (uint8_t)evd_ascii_lower(path.bytes[i]));
     }
     return evd_buffer_text(&key);
 }

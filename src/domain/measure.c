@@ -3,6 +3,7 @@
 #include "domain/definition_private.h"
 #include "domain/finding.h"
 #include "evidenced/base/arena.h"
+#include "evidenced/base/ascii.h"
 
 #include <assert.h>
 
@@ -20,7 +21,7 @@ static struct evd_text letters_of(struct evd_text text, char letters[LETTERS_BYT
     size_t count = 0;
     for (size_t i = 0; i < text.size_bytes && count < LETTERS_BYTES; i++) {
         char c = text.bytes[i];
-        if (c != ' ' && c != '-' && c != '_') letters[count++] = (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+        if (c != ' ' && c != '-' && c != '_') letters[count++] = evd_ascii_lower(c);
     }
     return (struct evd_text){letters, count};
 }

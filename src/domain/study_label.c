@@ -1,6 +1,7 @@
 #include "evidenced/domain/study_label.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/ascii.h"
 
 #include <utf8proc.h>
 
@@ -94,7 +95,7 @@ struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena 
 }
 
 static int lower(char c) {
-    return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : (uint8_t)c;
+    return (uint8_t)evd_ascii_lower(c);
 }
 
 static int compare_studies(const void *left, const void *right) {
