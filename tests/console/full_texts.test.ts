@@ -1,10 +1,14 @@
 // The PDF viewer beside screening and extraction, and the upload of a folder.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
+import { cluesOf, weigh } from '../../web/src/files/clues.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { audit, click, sees } from './browser.js';
+import { audit, card, click, download, sees } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 const TITLE = 'Breathing exercises for adults with asthma';
@@ -30,13 +34,30 @@ async function assertCovers(mark: Locator, text: Locator) {
   for (const side of ['x', 'y', 'width', 'height'] as const) assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
 }
 
+test('the first pages establish a study only when no other fits as well', () => {
+  const [own, twin, cited] = [{ id: 'own', title: TITLE }, { id: 'twin', title: TITLE }, { id: 'cited', title: 'An earlier trial of yoga for asthma' }];
+  const clues = cluesOf({ pages: [[
+    { text: 'The Journal of Examples\n', size: 30 }, { text: `${TITLE}\n`, size: 18 },
+    { text: `doi:10.1000/a-\n7 (10.1000/b). ${'Text. '.repeat(100)}${cited.title}`, size: 9 },
+  ]] });
+  assert.deepEqual([clues.dois, clues.titles], [['10.1000/a-', '10.1000/a-7', '10.1000/b'], ['The Journal of Examples', TITLE]]);
+  for (const [byDoi, byTitle, expected] of [
+    [[own, cited], [own], own], [[own], [own, twin], own], [[own, cited], [], own], [[], [own, own], own],
+    [[cited], [], undefined], [[cited], [own], undefined], [[], [own, twin], undefined], [[own, twin], [own, twin], undefined],
+  ] as const) assert.equal(weigh(clues, [...byDoi], [...byTitle]).match, expected, JSON.stringify([byDoi, byTitle]));
+});
+
+const folder = mkdtempSync(join(tmpdir(), 'evidenced-pdfs-'));
+after(() => rmSync(folder, { recursive: true }));
+
 story('full texts are attached and read', async () => {
   const review = await Review.create(daemon), ada = await review.member('reviewer', 'admin');
   await review.addStudies([
     { title: TITLE, doi: '10.1000/breath.2019.7', abstract: 'Adults were randomised. '.repeat(30) },
     { title: 'A scanned trial', pdfRelativePath: 'old/scan.pdf' },
     { title: 'A faxed trial', pmid: '31986264' },
-    { title: 'A trial that nobody can find' },
+    { title: 'A trial that nobody can find', pdfRelativePath: 'a/twin.pdf' },
+    { title: 'A locked trial', pdfRelativePath: 'b/twin.pdf' },
   ]);
   const [trial, , , lost] = review.studies as [string, string, string, string];
   const abstracts = await Screening.add(review, { agreement: { mode: 'single' } });
@@ -94,4 +115,33 @@ story('full texts are attached and read', async () => {
   await click(page, 'Cannot be retrieved');
   await page.waitForURL(/next/);
   assert.equal((await body(ada.get(`${review.path}/studies/${lost}`))).retrieval, 'notRetrieved');
+
+  await go(`studies/${trial}`);
+  assert.equal(await download(page, card(page, 'Files'), 'Download'), pdf('text').toString());
+  await audit(page, 'files');
+  await click(card(page, 'Files'), 'Delete');
+  await page.getByText('text.pdf', { exact: true }).waitFor({ state: 'detached' });
+
+  mkdirSync(join(folder, 'old'));
+  const files = { 'download.pdf': 'text', 'old/scan.pdf': 'jpeg2000', 'Doe 31986264.pdf': 'fax', 'twin.pdf': 'encrypted', 'broken.pdf': 'damaged', '.hidden': 'fax' };
+  for (const [path, name] of Object.entries(files)) writeFileSync(join(folder, path), pdf(name));
+  const chooseFolder = async () => (await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a folder')]))[0].setFiles(folder);
+  await go('full-texts');
+  await chooseFolder();
+  await sees(page, '5 files: 3 ready to upload, 2 without a study.');
+  assert.deepEqual(await card(page, 'Upload a folder').locator('.badge').allInnerTexts(),
+    ['No study found', 'Choose the study', 'Matched by its name', 'Matched by DOI and title', 'Matched by its path']);
+  await audit(page, 'folder');
+  await page.route(/name=scan/, route => route.fulfill({ status: 400 }), { times: 1 });
+  await click(page, 'Upload 3 files');
+  await sees(page, '2 attached, 1 with a problem');
+  await page.reload();
+  await chooseFolder();
+  await sees(page, '2 attached, 1 ready to upload');
+  await page.getByLabel('Study of twin.pdf').selectOption({ label: 'A locked trial' });
+  await click(page, 'Upload 2 files');
+  await sees(page, '5 files: 4 attached, 1 without a study.');
+  const reports = await Promise.all(review.studies.map(async study => (await body(ada.get(`${review.path}/studies/${study}/files`))).items[0]?.name));
+  assert.deepEqual(reports, ['download.pdf', 'scan.pdf', 'Doe 31986264.pdf', undefined, 'twin.pdf']);
+  assert.deepEqual((await download(page, page, 'Export as RIS')).match(/(?<=^TI {2}- ).*/gm), ['A trial that nobody can find']);
 });

@@ -9,6 +9,7 @@ import { StagesPage } from './admin/stages';
 import { TeamPage } from './admin/team';
 import { BulkUpdatePage, ImportPage } from './admin/upload';
 import { BuilderPage } from './builder/builder-page';
+import { FullTextsPage } from './files/full-texts-page';
 import { AgreementPage } from './leading/agreement';
 import { ChangeRequestsPage } from './leading/change-requests';
 import { MoveInPage } from './leading/move-in';
@@ -58,6 +59,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'extract/:stage/:study', page: ExtractPage, parent: 'work' },
       { path: 'studies', page: StudiesPage, label: 'Studies' },
       { path: 'studies/:study', page: StudyPage, parent: 'studies' },
+      { path: 'full-texts', page: FullTextsPage, label: 'Full texts' },
       { path: 'inbox', page: InboxPage, label: 'Inbox', tab: 'Notices' },
       { path: 'queries', page: QueriesPage, parent: 'inbox', tab: 'Queries' },
       { path: 'queries/:stage/:study', page: RaiseQueryPage, parent: 'inbox' },

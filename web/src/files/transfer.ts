@@ -9,6 +9,11 @@ export function useFiles(study: string) {
   return useRead(['files', study], () => api.get('/studies/{study}/files', { study }));
 }
 
+export function useCanAttach(): boolean {
+  const { archived, hasRole } = useProject();
+  return !archived && hasRole('reviewer', 'admin');
+}
+
 export function sizeText(bytes: number): string {
   const power = Math.min(Math.max(Math.floor(Math.log2(bytes || 1) / 10), 1), 3);
   return `${Math.ceil((10 * bytes) / 1024 ** power) / 10} ${['KiB', 'MiB', 'GiB'][power - 1]}`;
@@ -30,8 +35,8 @@ export async function readFile(api: ProjectApi, file: Schemas['FileView'], signa
 export async function attachFile(api: ProjectApi, study: string, file: File, kind: Schemas['FileKind']): Promise<void> {
   const { usedBytes, maxProjectBytes, maxFileBytes } = await api.get('/file-storage', {});
   if (file.size > maxFileBytes)
-    throw new Error(`${file.name} has ${sizeText(file.size)}. The limit for a file is ${sizeText(maxFileBytes)}.`);
+    throw new RangeError(`${file.name} has ${sizeText(file.size)}. The limit for a file is ${sizeText(maxFileBytes)}.`);
   if (usedBytes + file.size > maxProjectBytes)
-    throw new Error(`The project’s ${sizeText(maxProjectBytes)} for files are used up. Delete some, or ask for more.`);
+    throw new RangeError(`This file would exceed the project’s limit of ${sizeText(maxProjectBytes)} for files.`);
   ok(await api.client.files.upload(api.project, study, file, { kind }));
 }

@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { FilesCard } from '../files/files-card';
 import { FinalAnswers } from '../reconcile/final-answers';
 import { Field, Form, textOf } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
@@ -101,6 +102,7 @@ export function StudyPage({ study }: { study: string }) {
           <div class="columns reading">
             <StudyText study={record} />
             <div class="stack">
+              <FilesCard study={study} />
               {stages.map((stage) => (
                 <StageState stage={stage} study={record} />
               ))}

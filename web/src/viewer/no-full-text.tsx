@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
 import { AttachButton } from '../files/attach-button';
+import { useCanAttach } from '../files/transfer';
 import { useStudy } from '../leading/study-link';
 import { Button } from '../ui/controls';
 
@@ -8,7 +9,8 @@ type Props = { study: string; onAttached: () => unknown; onNotRetrieved?: () => 
 
 /** What a reviewer can do about a study without a report. */
 export function NoFullText({ study, onAttached, onNotRetrieved }: Props) {
-  const { api, archived, hasRole } = useProject();
+  const { api } = useProject();
+  const canAttach = useCanAttach();
   const { value, reload } = useStudy(study);
   const isNotRetrieved = value?.retrieval === 'notRetrieved';
   const record = (status: Schemas['RetrievalStatus']) =>
@@ -20,7 +22,7 @@ export function NoFullText({ study, onAttached, onNotRetrieved }: Props) {
           ? 'The full text could not be retrieved, so this study needs no further work.'
           : 'No full text is attached to this study.'}
       </p>
-      {value && !archived && hasRole('reviewer', 'admin') && (
+      {value && canAttach && (
         <div class="row tight">
           <AttachButton study={study} kind="report" onAttached={onAttached}>
             Attach a PDF

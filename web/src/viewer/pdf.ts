@@ -3,3 +3,4 @@
 // The viewer's components expect the library to be loaded before them.
 export { openPdf } from './pdf-document';
 export { PdfView } from './pdf-view';
+export { readFirstPages } from './first-pages';

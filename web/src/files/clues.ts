@@ -1,0 +1,77 @@
+// What a PDF's first pages say about its study, and which study they establish. Pure.
+import type { Schemas } from '@evidenced/client';
+
+/** `title` is from the metadata. `size` is the height of the letters. */
+export type FirstPages = { title?: string; pages: { text: string; size: number }[][] };
+/** `opening` is the top of the first page, where a paper has its own title and not yet those that it cites. */
+export type Clues = { dois: string[]; titles: string[]; opening: string };
+
+const MAX_DOIS = 8;
+const MAX_DOI_LENGTH = 100;
+const HEADINGS_PER_PAGE = 2;
+const TITLE_LENGTH = { min: 8, max: 400 };
+const OPENING_LENGTH = 600;
+const MIN_CONFIRMING_LENGTH = 20;
+
+/** A DOI at the end of a line may continue on the next, so it gives two candidates. */
+function doisIn(text: string): string[] {
+  return [...text.matchAll(/10\.\d{4,9}\/(?=(\S*)(?: *\n *(\S+))?)/g)]
+    .flatMap(([prefix, suffix = '', nextLine = '']) => [prefix + suffix, prefix + suffix + nextLine])
+    .map((doi) => doi.replace(/[.,;:)\]]+$/, ''))
+    .filter((doi) => !doi.endsWith('/') && doi.length <= MAX_DOI_LENGTH);
+}
+
+/** The passages in the largest letters. The very largest may be the journal's name. */
+function headingsOf(page: FirstPages['pages'][number]): string[] {
+  const runs: typeof page = [];
+  for (const { text, size } of page) {
+    const run = runs.at(-1);
+    if (run && (!text.trim() || Math.abs(size - run.size) < 0.5)) run.text += text;
+    else runs.push({ text, size });
+  }
+  return runs
+    .filter(({ text }) => text.trim().length >= TITLE_LENGTH.min)
+    .sort((a, b) => b.size - a.size)
+    .slice(0, HEADINGS_PER_PAGE)
+    .map(({ text }) => text);
+}
+
+export function cluesOf({ title = '', pages }: FirstPages): Clues {
+  const texts = pages.map((page) => page.map(({ text }) => text).join(''));
+  const titles = [title, ...pages.flatMap(headingsOf)]
+    .map((text) => text.replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ').trim())
+    .filter(({ length }) => length >= TITLE_LENGTH.min && length <= TITLE_LENGTH.max);
+  return {
+    dois: [...new Set(texts.flatMap(doisIn))].filter((doi) => /^[ -~]+$/.test(doi)).slice(0, MAX_DOIS),
+    titles: [...new Set(titles)],
+    opening: texts[0]?.slice(0, OPENING_LENGTH) ?? '',
+  };
+}
+
+const keyOf = (text: string) =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, '');
+
+export type Candidate = Schemas['FileCandidate'];
+
+/**
+ * `byDoi` and `byTitle` are the studies that have one of the clues. There is a `match` only if one study has both, or
+ * has the title while no DOI points elsewhere. A DOI alone may be that of a cited paper, so it only suggests a study.
+ */
+export function weigh(clues: Clues, byDoi: Candidate[], byTitle: Candidate[]) {
+  const candidates = [...new Map([...byTitle, ...byDoi].map((study) => [study.id, study])).values()];
+  const isIn = (studies: Candidate[], study: Candidate) => studies.some(({ id }) => id === study.id);
+  const opensWithTitle = (study: Candidate) => {
+    const key = keyOf(study.title ?? '');
+    return key.length >= MIN_CONFIRMING_LENGTH && keyOf(clues.opening).includes(key);
+  };
+  const both = candidates.filter(
+    (study) => isIn(byDoi, study) && (byTitle.length > 0 ? isIn(byTitle, study) : opensWithTitle(study)),
+  );
+  if (both.length === 1) return { candidates, match: both[0], matchedBy: 'doi' as const };
+  if (candidates.length === 1 && byTitle.length > 0)
+    return { candidates, match: candidates[0], matchedBy: 'title' as const };
+  return { candidates };
+}
