@@ -125,9 +125,9 @@ story('full texts are attached and read', async () => {
   mkdirSync(join(folder, 'old'));
   const files = { 'download.pdf': 'text', 'old/scan.pdf': 'jpeg2000', 'Doe 31986264.pdf': 'fax', 'twin.pdf': 'encrypted', 'broken.pdf': 'damaged', '.hidden': 'fax' };
   for (const [path, name] of Object.entries(files)) writeFileSync(join(folder, path), pdf(name));
-  const chooseFolder = async () => (await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a folder')]))[0].setFiles(folder);
   await go('full-texts');
-  await chooseFolder();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a folder')]);
+  await chooser.setFiles(folder);
   await sees(page, '5 files: 3 ready to upload, 2 without a study.');
   assert.deepEqual(await card(page, 'Upload a folder').locator('.badge').allInnerTexts(),
     ['No study found', 'Choose the study', 'Matched by its name', 'Matched by DOI and title', 'Matched by its path']);
@@ -136,9 +136,14 @@ story('full texts are attached and read', async () => {
   await click(page, 'Upload 3 files');
   await sees(page, '2 attached, 1 with a problem');
   await page.reload();
-  await chooseFolder();
+  const { x, y } = (await page.getByText('Drop a folder').boundingBox())!, devTools = await page.context().newCDPSession(page);
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await devTools.send('Input.dispatchDragEvent', { type, x: x + 5, y: y + 5, data: { items: [], files: [folder], dragOperationsMask: 1 } });
   await sees(page, '2 attached, 1 ready to upload');
-  await page.getByLabel('Study of twin.pdf').selectOption({ label: 'A locked trial' });
+  await click(page.getByRole('listitem').filter({ hasText: 'twin.pdf' }), 'Find a study');
+  await page.getByRole('searchbox').fill('locked');
+  await click(page, 'Find');
+  await click(page, 'Choose');
   await click(page, 'Upload 2 files');
   await sees(page, '5 files: 4 attached, 1 without a study.');
   const reports = await Promise.all(review.studies.map(async study => (await body(ada.get(`${review.path}/studies/${study}/files`))).items[0]?.name));
