@@ -25592,6 +25592,13 @@ paths:
             type: integer
             minimum: 1
             maximum: 2
+        - name: readable
+          in: query
+          description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
+            may change between releases.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -25866,6 +25873,13 @@ paths:
             type: integer
             minimum: 1
             maximum: 2
+        - name: readable
+          in: query
+          description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
+            may change between releases.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -26152,6 +26166,13 @@ paths:
             type: integer
             minimum: 1
             maximum: 2
+        - name: readable
+          in: query
+          description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
+            may change between releases.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -26277,6 +26298,13 @@ paths:
             type: integer
             minimum: 1
             maximum: 2
+        - name: readable
+          in: query
+          description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
+            may change between releases.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -26948,6 +26976,13 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: readable
+          in: query
+          description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
+            may change between releases.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -27187,6 +27222,13 @@ paths:
             type: integer
             minimum: 1
             maximum: 2
+        - name: readable
+          in: query
+          description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
+            may change between releases.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -28446,6 +28488,890 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportBiasSummary
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/included-studies.csv:
+    get:
+      operationId: exportIncludedCsv
+      tags:
+        - Exports
+      summary: Export the included studies
+      description: |-
+        One row for each report that the PRISMA flow includes, with its study label and citation.
+        See `docs/guide/manuscript.md`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "Study,Authors,Year,Title\r
+
+                Aronson 1948,Aronson JD,1948,Protective vaccination against tuberculosis"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportIncludedCsv
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/included-studies.xlsx:
+    get:
+      operationId: exportIncludedXlsx
+      tags:
+        - Exports
+      summary: Export the included studies as a workbook
+      description: |-
+        The table of `included-studies.csv` as XLSX. Text is stored as text and never runs as a formula.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportIncludedXlsx
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/included-studies.ris:
+    get:
+      operationId: exportIncludedRis
+      tags:
+        - Exports
+      summary: Export the included studies as RIS
+      description: |-
+        The records of `references.ris` for the rows of `included-studies.csv`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/x-research-info-systems:
+              schema:
+                type: string
+              example: "TY  - JOUR\r
+
+                TI  - Protective vaccination against tuberculosis\r
+
+                ER  -"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportIncludedRis
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/excluded-studies.csv:
+    get:
+      operationId: exportExcludedCsv
+      tags:
+        - Exports
+      summary: Export the full-text exclusions
+      description: |-
+        One row for each report that the PRISMA flow excludes at full text, with its reason, then one for each external step
+        of kind `excluded`. `Reports` adds up to `dbr_excluded` plus `other_excluded`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "Study,Reason for exclusion,Reports,Authors,Year\r
+
+                Hart 1977,Wrong population,1,Hart PD,1977"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportExcludedCsv
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/excluded-studies.xlsx:
+    get:
+      operationId: exportExcludedXlsx
+      tags:
+        - Exports
+      summary: Export the full-text exclusions as a workbook
+      description: |-
+        The table of `excluded-studies.csv` as XLSX. Text is stored as text and never runs as a formula.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportExcludedXlsx
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/methods.txt:
+    get:
+      operationId: exportMethods
+      tags:
+        - Exports
+      summary: Draft the methods of a paper
+      description: |-
+        Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
+        authors must add is in square brackets. The wording may change between releases.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/plain:
+              schema:
+                type: string
+              example: Records were identified from Embase (n = 212; imported on 1 March 2026).
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportMethods
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/characteristics.csv:
+    get:
+      operationId: exportCharacteristicsCsv
+      tags:
+        - Exports
+      summary: Export the table of study characteristics
+      description: |-
+        One row for each study in the form's stages, and a column of gold for each question that is asked once. `To check` says
+        why a study's gold is missing or in doubt. `NotFound` if the form was not published.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "Study,Design,Arms,To check\r
+
+                Aronson 1948,Randomised,BCG; Unvaccinated,"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportCharacteristicsCsv
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/characteristics.xlsx:
+    get:
+      operationId: exportCharacteristicsXlsx
+      tags:
+        - Exports
+      summary: Export the table of study characteristics as a workbook
+      description: |-
+        The table of `characteristics.csv` as XLSX. Text is stored as text and never runs as a formula.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - name: asOf
+          in: query
+          description: |-
+            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportCharacteristicsXlsx
       x-capability: export
       x-outcomes:
         - RetryableConflict

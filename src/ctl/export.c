@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 static const char *with_options(struct evd_ctl *ctl, const char *path, const char *query) {
+    static const enum evd_ctl_option profiles[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY};
     const char *as_of = evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF);
     const char *format_version = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT_VERSION);
     struct evd_buffer target;
@@ -18,8 +19,12 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     evd_buffer_print(&target, "%s%s", path, query);
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_GOLD)) evd_ctl_query(&target, "gold", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_NAMES)) evd_ctl_query(&target, "names", EVD_TEXT("true"));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_READABLE)) evd_ctl_query(&target, "readable", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
+    for (size_t i = 0; i < sizeof profiles / sizeof *profiles; i++)
+        if (evd_ctl_has(ctl, profiles[i]))
+            evd_ctl_query(&target, evd_ctl_options[profiles[i]].name, evd_text_from(evd_ctl_value(ctl, profiles[i])));
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
     if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
     evd_buffer_add_byte(&target, '\0');
@@ -80,6 +85,9 @@ static enum evd_ctl_exit stream_csv(struct evd_ctl *ctl, enum evd_ctl_path what)
 }
 
 static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_READABLE) &&
+        (evd_ctl_has(ctl, EVD_CTL_OPTION_LONG) || evd_ctl_has(ctl, EVD_CTL_OPTION_NDJSON)))
+        return evd_ctl_misuse(ctl, "--readable does not apply to --long or --ndjson.");
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_LONG)) return stream_csv(ctl, EVD_CTL_PATH_ANSWERS_LONG);
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_NDJSON))
         return stream_table(ctl, EVD_CTL_PATH_ANSWERS_CSV, EVD_CTL_PATH_ANSWERS_XLSX);
@@ -98,7 +106,7 @@ static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_answers = {
     .name = "export answers",
     .operands = "",
-    .takes = OF_FORM | EVD_CTL_TAKES(NDJSON) | EVD_CTL_TAKES(LONG) | EVD_CTL_TAKES(XLSX),
+    .takes = OF_FORM | EVD_CTL_TAKES(NDJSON) | EVD_CTL_TAKES(LONG) | EVD_CTL_TAKES(READABLE) | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export a form's completed answers as CSV, XLSX or NDJSON.",
     .details =
@@ -128,7 +136,7 @@ static enum evd_ctl_exit series(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_series = {
     .name = "export series",
     .operands = "",
-    .takes = OF_FORM | EVD_CTL_TAKES(XLSX),
+    .takes = OF_FORM | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(READABLE),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export a form's series as CSV or XLSX, one row for each point.",
     .run = series,
@@ -188,11 +196,16 @@ ANALYSIS_VERB(traffic_light, "bias-lights", TRAFFIC_LIGHT, stream_figure, DRAWIN
 ANALYSIS_VERB(bias_summary, "bias-summary", BIAS_SUMMARY, stream_figure, DRAWING,
               "Draw the risk-of-bias summary as SVG.");
 
-static enum evd_ctl_exit references(struct evd_ctl *ctl) {
-    if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris"))
-        return stream_table(ctl, EVD_CTL_PATH_REFERENCES_CSV, EVD_CTL_PATH_REFERENCES_XLSX);
+static enum evd_ctl_exit stream_references(struct evd_ctl *ctl, enum evd_ctl_path csv, enum evd_ctl_path xlsx,
+                                           enum evd_ctl_path ris) {
+    if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris")) return stream_table(ctl, csv, xlsx);
     if (has_spreadsheet_option(ctl)) return evd_ctl_misuse(ctl, "--spreadsheet-* and --xlsx do not apply to RIS.");
-    return stream_text(ctl, EVD_CTL_PATH_REFERENCES_RIS);
+    return stream_text(ctl, ris);
+}
+
+static enum evd_ctl_exit references(struct evd_ctl *ctl) {
+    return stream_references(ctl, EVD_CTL_PATH_REFERENCES_CSV, EVD_CTL_PATH_REFERENCES_XLSX,
+                             EVD_CTL_PATH_REFERENCES_RIS);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_export_references = {
@@ -203,6 +216,64 @@ const struct evd_ctl_verb evd_ctl_verb_export_references = {
     .summary = "Export a project's studies, with their ids, as CSV, XLSX or RIS.",
     .example = "evidencectl export references -o studies.ris",
     .run = references,
+};
+
+#define PROFILES (EVD_CTL_TAKES(SCREENING) | EVD_CTL_TAKES(ELIGIBILITY))
+
+static enum evd_ctl_exit included(struct evd_ctl *ctl) {
+    return stream_references(ctl, EVD_CTL_PATH_INCLUDED_CSV, EVD_CTL_PATH_INCLUDED_XLSX, EVD_CTL_PATH_INCLUDED_RIS);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_included = {
+    .name = "export included",
+    .operands = "",
+    .takes = EXPORTING | PROFILES | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(RIS),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the included studies as CSV, XLSX or RIS.",
+    .example = "evidencectl export included -o included.ris",
+    .run = included,
+};
+
+static enum evd_ctl_exit excluded(struct evd_ctl *ctl) {
+    return stream_table(ctl, EVD_CTL_PATH_EXCLUDED_CSV, EVD_CTL_PATH_EXCLUDED_XLSX);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_excluded = {
+    .name = "export excluded",
+    .operands = "",
+    .takes = EXPORTING | PROFILES | EVD_CTL_TAKES(XLSX),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the full-text exclusions, with reasons.",
+    .example = "evidencectl export excluded -o excluded.xlsx",
+    .run = excluded,
+};
+
+static enum evd_ctl_exit characteristics(struct evd_ctl *ctl) {
+    return stream_table(ctl, EVD_CTL_PATH_CHARACTERISTICS_CSV, EVD_CTL_PATH_CHARACTERISTICS_XLSX);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_characteristics = {
+    .name = "export characteristics",
+    .operands = "",
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
+    .summary = "Export a form's gold, one row for each study.",
+    .example = "evidencectl export characteristics --form $FORM -o table1.xlsx",
+    .run = characteristics,
+};
+
+static enum evd_ctl_exit methods(struct evd_ctl *ctl) {
+    return stream_text(ctl, EVD_CTL_PATH_METHODS);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_methods = {
+    .name = "export methods",
+    .operands = "",
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(BOM),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Draft the methods of a paper from the records.",
+    .example = "evidencectl export methods -o methods.txt",
+    .run = methods,
 };
 
 #define TABLE_VERB(table, path, more_options, text)                                                                    \
@@ -217,10 +288,11 @@ const struct evd_ctl_verb evd_ctl_verb_export_references = {
                                                              .summary = (text),                                        \
                                                              .run = (table)}
 
-TABLE_VERB(decisions, DECISIONS_CSV, EVD_CTL_TAKES(NAMES), "Export screening votes and adjudications, with reasons.");
+TABLE_VERB(decisions, DECISIONS_CSV, EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(READABLE),
+           "Export screening votes and adjudications, with reasons.");
 TABLE_VERB(outcomes, OUTCOMES_CSV, EVD_CTL_TAKES(FORMAT_VERSION),
            "Export screening outcomes, one row for each study and profile.");
-TABLE_VERB(screening, SCREENING_CSV, EVD_CTL_TAKES(FORMAT_VERSION),
+TABLE_VERB(screening, SCREENING_CSV, EVD_CTL_TAKES(FORMAT_VERSION) | EVD_CTL_TAKES(READABLE),
            "Export screening outcomes, one row for each study.");
 TABLE_VERB(studies, STUDIES_CSV, 0, "Export each study's status: active, merged or removed.");
 

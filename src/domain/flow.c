@@ -32,7 +32,7 @@ static const enum evd_flow_key of_other_methods[EVD_FLOW_NONE] = {
     [EVD_FLOW_UNASSESSED] = EVD_FLOW_OTHER_UNASSESSED,     [EVD_FLOW_EXCLUDED] = EVD_FLOW_OTHER_EXCLUDED,
     [EVD_FLOW_INCLUDED] = EVD_FLOW_OTHER_INCLUDED};
 
-static const struct evd_text no_label = EVD_TEXT_INIT("Not specified"), overflow_label = EVD_TEXT_INIT("Other");
+static const struct evd_text no_label = EVD_TEXT_INIT(EVD_FLOW_NO_LABEL), overflow_label = EVD_TEXT_INIT("Other");
 static const struct evd_flow_result duplicate = {.key = EVD_FLOW_DUPLICATES, .reason = {NULL, 0}},
                                     unusable = {EVD_FLOW_REMOVED, EVD_TEXT_INIT("Incomplete or unreadable")};
 
@@ -100,11 +100,15 @@ static struct evd_flow_part *part_of(struct evd_flow_count *count, struct evd_te
     return &count->parts.items[count->parts.count++];
 }
 
+struct evd_text evd_flow_label(struct evd_text text) {
+    text = evd_text_cut(evd_text_trim(text), EVD_LIMIT_NAME_BYTES);
+    return text.size_bytes == 0 ? no_label : text;
+}
+
 /* A nil study: the records are counted but cannot be listed. */
 static void add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_text label, evd_uuid study, int64_t n) {
     if (n == 0) return;
-    label = evd_text_cut(evd_text_trim(label), EVD_LIMIT_NAME_BYTES);
-    struct evd_flow_part *part = part_of(&tally->counts[key], label.size_bytes == 0 ? no_label : label, tally->arena);
+    struct evd_flow_part *part = part_of(&tally->counts[key], evd_flow_label(label), tally->arena);
     struct evd_flow_entry entry = evd_flow_entry_of(study, key, part->label);
     int64_t listed = evd_uuid_is_nil(study) ? 0 : n;
     part->n += n;

@@ -6,6 +6,7 @@ queries:
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. The default is 2.
   unsure: Add a last column `unsure`, which is true for a Maybe.
+  readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
 
@@ -163,6 +164,58 @@ operations:
     description: |
       The unweighted share of each judgement in each domain, as an SVG figure. The limit is 50,000 judgements.
     response: "<svg xmlns=\"http://www.w3.org/2000/svg\"></svg>"
+  ExportIncludedCsv:
+    tag: Exports
+    summary: Export the included studies
+    description: |
+      One row for each report that the PRISMA flow includes, with its study label and citation.
+      See `docs/guide/manuscript.md`.
+    response: "Study,Authors,Year,Title\r\nAronson 1948,Aronson JD,1948,Protective vaccination against tuberculosis\r\n"
+  ExportIncludedXlsx:
+    tag: Exports
+    summary: Export the included studies as a workbook
+    description: |
+      The table of `included-studies.csv` as XLSX. Text is stored as text and never runs as a formula.
+    response: "(binary)"
+  ExportIncludedRis:
+    tag: Exports
+    summary: Export the included studies as RIS
+    description: |
+      The records of `references.ris` for the rows of `included-studies.csv`.
+    response: "TY  - JOUR\r\nTI  - Protective vaccination against tuberculosis\r\nER  - \r\n"
+  ExportExcludedCsv:
+    tag: Exports
+    summary: Export the full-text exclusions
+    description: |
+      One row for each report that the PRISMA flow excludes at full text, with its reason, then one for each external step
+      of kind `excluded`. `Reports` adds up to `dbr_excluded` plus `other_excluded`.
+    response: "Study,Reason for exclusion,Reports,Authors,Year\r\nHart 1977,Wrong population,1,Hart PD,1977\r\n"
+  ExportExcludedXlsx:
+    tag: Exports
+    summary: Export the full-text exclusions as a workbook
+    description: |
+      The table of `excluded-studies.csv` as XLSX. Text is stored as text and never runs as a formula.
+    response: "(binary)"
+  ExportMethods:
+    tag: Exports
+    summary: Draft the methods of a paper
+    description: |
+      Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
+      authors must add is in square brackets. The wording may change between releases.
+    response: "Records were identified from Embase (n = 212; imported on 1 March 2026).\n"
+  ExportCharacteristicsCsv:
+    tag: Exports
+    summary: Export the table of study characteristics
+    description: |
+      One row for each study in the form's stages, and a column of gold for each question that is asked once. `To check` says
+      why a study's gold is missing or in doubt. `NotFound` if the form was not published.
+    response: "Study,Design,Arms,To check\r\nAronson 1948,Randomised,BCG; Unvaccinated,\r\n"
+  ExportCharacteristicsXlsx:
+    tag: Exports
+    summary: Export the table of study characteristics as a workbook
+    description: |
+      The table of `characteristics.csv` as XLSX. Text is stored as text and never runs as a formula.
+    response: "(binary)"
   ExportReferencesXlsx:
     tag: Exports
     summary: Export references as a workbook

@@ -43,16 +43,32 @@ static void end_row(struct evd_sheet_writer *writer, const struct evd_export *ex
 
 /* answers.csv */
 
+/* Questions that share a label are told apart by their ids. */
+static struct evd_text heading_of(const struct evd_dataset *dataset, const struct evd_dataset_question *question,
+                                  struct evd_arena *arena) {
+    for (size_t i = 0; i < dataset->question_count; i++)
+        if (&dataset->questions[i] != question && evd_text_equal(dataset->questions[i].label, question->label))
+            return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(question->label),
+                                  EVD_TEXT_ARG(question->id));
+    return question->label;
+}
+
 static void csv_head(const struct evd_export *export, struct evd_buffer *out) {
     struct evd_sheet_writer writer = write_fixed_names(export, out);
     for (size_t i = 0; i < export->dataset.question_count; i++) {
         const struct evd_dataset_question *question = &export->dataset.questions[i];
-        evd_sheet_text(&writer, evd_dataset_column_name(question, NULL, out->arena));
-        for (size_t o = 0; evd_dataset_has_option_columns(question) && o < question->option_count; o++)
-            evd_sheet_text(&writer, evd_dataset_column_name(question, &question->options[o], out->arena));
+        struct evd_text name = writer.is_readable ? heading_of(&export->dataset, question, out->arena)
+                                                  : evd_dataset_column_name(question, NULL, out->arena);
+        evd_sheet_text(&writer, name);
+        for (size_t o = 0; evd_dataset_has_option_columns(question) && o < question->option_count; o++) {
+            const struct evd_dataset_option *option = &question->options[o];
+            evd_sheet_text(&writer, writer.is_readable ? evd_text_print(out->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
+                                                                        EVD_TEXT_ARG(name), EVD_TEXT_ARG(option->label))
+                                                       : evd_dataset_column_name(question, option, out->arena));
+        }
     }
-    evd_sheet_text(&writer, EVD_TEXT("answers/notes"));
-    if (export->part->is_gold) evd_sheet_text(&writer, EVD_TEXT("answers/origins"));
+    evd_sheet_header(&writer, "answers/notes");
+    if (export->part->is_gold) evd_sheet_header(&writer, "answers/origins");
     end_header(&writer, export);
 }
 

@@ -1,4 +1,5 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
+#include "export/manuscript.h"
 #include "export/results.h"
 
 #define EXPORT(id, name, path, source, ...)                                                                            \
@@ -19,17 +20,19 @@
 #define TEXT       &evd_parameter_spreadsheet, &evd_parameter_bom
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
+#define FLOW       &evd_parameter_as_of, EVD_FLOW_PARAMETERS
+#define RIS_TYPE   "application/x-research-info-systems; charset=utf-8"
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
 #define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
 #define SVG(...)   .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(__VA_ARGS__)
 
-EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS));
-EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS));
+EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS, &evd_parameter_readable));
+EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS, &evd_parameter_readable));
 EXPORT(answers_long, "ExportAnswersLong", FORM("answers-long.csv"), answers_long, CSV(SESSIONS));
 EXPORT(answers_ndjson, "ExportAnswersNdjson", FORM("answers.ndjson"), answers_ndjson,
        .content_type = EVD_EXPORT_NDJSON_TYPE, .query = EVD_QUERY(SESSIONS), .answer = &evd_type_export_record);
-EXPORT(series_csv, "ExportSeriesCsv", FORM("series.csv"), series, CSV(SESSIONS));
-EXPORT(series_xlsx, "ExportSeriesXlsx", FORM("series.xlsx"), series, XLSX(SESSIONS));
+EXPORT(series_csv, "ExportSeriesCsv", FORM("series.csv"), series, CSV(SESSIONS, &evd_parameter_readable));
+EXPORT(series_xlsx, "ExportSeriesXlsx", FORM("series.xlsx"), series, XLSX(SESSIONS, &evd_parameter_readable));
 EXPORT(quotes, "ExportQuotes", FORM("quotes.csv"), quotes, CSV(SESSIONS));
 EXPORT(manifest, "ExportManifest", FORM("manifest.json"), form_manifest, .query = EVD_QUERY(TEXT, SESSIONS),
        .answer = &evd_type_export_manifest);
@@ -44,16 +47,28 @@ EXPORT(traffic_light, "ExportTrafficLight", FORM("risk-of-bias-traffic-light.svg
 EXPORT(bias_summary, "ExportBiasSummary", FORM("risk-of-bias-summary.svg"), bias_summary, SVG(&evd_parameter_as_of));
 EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(&evd_parameter_as_of));
 EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(&evd_parameter_as_of));
-EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris,
-       .content_type = "application/x-research-info-systems; charset=utf-8",
+EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris, .content_type = RIS_TYPE,
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
-       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure));
+       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable));
 EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,
        CSV(STUDIES, &evd_parameter_names));
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES, &evd_parameter_format_version));
-EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES, &evd_parameter_format_version));
+EXPORT(screening, "ExportScreening", "exports/screening.csv", screening,
+       CSV(STUDIES, &evd_parameter_format_version, &evd_parameter_readable));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",
        .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_format_version,
                           &evd_parameter_files));
+EXPORT(included_csv, "ExportIncludedCsv", "exports/included-studies.csv", included, CSV(FLOW));
+EXPORT(included_xlsx, "ExportIncludedXlsx", "exports/included-studies.xlsx", included, XLSX(FLOW));
+EXPORT(included_ris, "ExportIncludedRis", "exports/included-studies.ris", included_ris, .content_type = RIS_TYPE,
+       .query = EVD_QUERY(&evd_parameter_bom, FLOW));
+EXPORT(excluded_csv, "ExportExcludedCsv", "exports/excluded-studies.csv", excluded, CSV(FLOW));
+EXPORT(excluded_xlsx, "ExportExcludedXlsx", "exports/excluded-studies.xlsx", excluded, XLSX(FLOW));
+EXPORT(methods, "ExportMethods", "exports/methods.txt", methods, .content_type = "text/plain; charset=utf-8",
+       .query = EVD_QUERY(&evd_parameter_bom, FLOW));
+EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.csv"), characteristics,
+       CSV(&evd_parameter_as_of));
+EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
+       XLSX(&evd_parameter_as_of));

@@ -285,7 +285,8 @@ static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_
 
 /* Columns start with the profile's name, or with its id if the name is ambiguous or not wanted. */
 static void wide_header(struct evd_study_export_page *page) {
-    static const char *const columns[] = {"result", "reasons", "reasonLabels"};
+    static const char *const columns[][2] = {
+        {"/result", ": result"}, {"/reasons", ": reason codes"}, {"/reasonLabels", ": reasons"}};
     evd_export_study_header(&page->writer, page->part);
     for (size_t i = 0; i < page->profile_count; i++) {
         struct evd_text prefix = page->profiles[i]->name;
@@ -296,8 +297,8 @@ static void wide_header(struct evd_study_export_page *page) {
         evd_uuid_format(page->profiles[i]->base.id, id);
         if (uses > 1 || !page->part->has_metadata) prefix = evd_text_from(id);
         for (size_t at = 0; at < sizeof columns / sizeof *columns; at++)
-            evd_sheet_text(&page->writer, evd_text_print(page->writer.csv.buffer->arena, EVD_TEXT_FMT "/%s",
-                                                         EVD_TEXT_ARG(prefix), columns[at]));
+            evd_sheet_text(&page->writer, evd_text_print(page->writer.csv.buffer->arena, EVD_TEXT_FMT "%s",
+                                                         EVD_TEXT_ARG(prefix), columns[at][page->writer.is_readable]));
     }
 }
 

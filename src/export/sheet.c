@@ -22,6 +22,7 @@ enum {
 };
 
 const struct evd_parameter evd_parameter_bom = {.name = "bom", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_readable = {.name = "readable", .kind = EVD_PARAMETER_FLAG};
 
 static void close_files(void *context) {
     const struct evd_export_sheet *sheet = context;
@@ -33,6 +34,7 @@ void evd_sheet_init(struct evd_export_sheet *sheet, struct evd_call *call) {
     *sheet = (struct evd_export_sheet){
         .is_xlsx = evd_text_equal(evd_text_from(call->command->content_type), EVD_TEXT(EVD_EXPORT_XLSX_TYPE)),
         .is_raw = call->options.spreadsheet_raw,
+        .is_readable = evd_call_argument(call, &evd_parameter_readable).number != 0,
         .has_bom = evd_call_argument(call, &evd_parameter_bom).number != 0};
     evd_arena_defer(call->arena, close_files, sheet);
 }
@@ -42,7 +44,7 @@ void evd_sheet_start(const struct evd_export_sheet *sheet, struct evd_buffer *ou
 }
 
 struct evd_sheet_writer evd_sheet_writer(const struct evd_export_sheet *sheet, struct evd_buffer *out) {
-    struct evd_sheet_writer writer = {.is_xlsx = sheet->is_xlsx};
+    struct evd_sheet_writer writer = {.is_xlsx = sheet->is_xlsx, .is_readable = sheet->is_readable};
     evd_csv_writer_init(&writer.csv, out, !sheet->is_raw);
     return writer;
 }
@@ -116,10 +118,22 @@ void evd_sheet_list(struct evd_sheet_writer *writer, struct evd_texts texts) {
     evd_sheet_text(writer, evd_dataset_value_text(&list, writer->csv.buffer->arena));
 }
 
+static struct evd_text heading_of(struct evd_text name) {
+    static const char *const headings[][2] = {
+#define EVD_HEADING(name, heading) {name, heading},
+#include "export/headings.def"
+#undef EVD_HEADING
+    };
+    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
+        if (evd_text_equal(name, evd_text_from(headings[i][0]))) return evd_text_from(headings[i][1]);
+    return name;
+}
+
 void evd_sheet_header(struct evd_sheet_writer *writer, const char *names) {
     while (*names != '\0') {
         size_t size_bytes = strcspn(names, ",");
-        evd_sheet_text(writer, (struct evd_text){names, size_bytes});
+        struct evd_text name = {names, size_bytes};
+        evd_sheet_text(writer, writer->is_readable ? heading_of(name) : name);
         names += size_bytes + (names[size_bytes] == ',');
     }
 }

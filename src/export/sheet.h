@@ -16,11 +16,11 @@
 #define EVD_EXPORT_CSV_TYPE  "text/csv; charset=utf-8; header=present"
 #define EVD_EXPORT_XLSX_TYPE "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-extern const struct evd_parameter evd_parameter_bom;
+extern const struct evd_parameter evd_parameter_bom, evd_parameter_readable;
 
 /* Lives in the call's arena, which closes its files. */
 struct evd_export_sheet {
-    bool is_xlsx, is_raw, has_bom;
+    bool is_xlsx, is_raw, has_bom, is_readable;
     bool is_editable; /* XLSX: text columns have the Text format in their empty cells too, so 007 can be typed */
     bool is_staged;   /* all rows are written: call only evd_sheet_refuse and evd_sheet_send from now on */
     FILE *cells, *workbook;
@@ -32,6 +32,7 @@ struct evd_export_sheet {
 struct evd_sheet_writer {
     struct evd_csv_writer csv;
     bool is_xlsx;
+    bool is_readable; /* columns get headings for people */
 };
 
 void evd_sheet_init(struct evd_export_sheet *sheet, struct evd_call *call);
@@ -56,7 +57,7 @@ void evd_sheet_id(struct evd_sheet_writer *writer, evd_uuid id);
 /** One cell, joined by semicolons. */
 void evd_sheet_list(struct evd_sheet_writer *writer, struct evd_texts texts);
 
-/** A cell for each of the comma-separated names. */
+/** A cell for each of the comma-separated names, or for its readable heading. */
 void evd_sheet_header(struct evd_sheet_writer *writer, const char *names);
 void evd_sheet_end_row(struct evd_sheet_writer *writer);
 

@@ -25,7 +25,7 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
         .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
         .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
     bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||
-                          source == &evd_source_screening || source == &evd_source_archive;
+                          source == &evd_source_screening || source == &evd_source_archive || source->follows_flow;
     stream->search.covers_stages = uses_positions && !evd_export_is_format_1(call);
     evd_sheet_init(&stream->sheet, call);
     evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);

@@ -21,6 +21,7 @@ struct evd_export_source {
     const struct evd_export_format *format;  /* for sessions */
     const struct evd_study_table *table;     /* for studies */
     const struct evd_result_format *results; /* for analysis; always of gold */
+    bool follows_flow;                       /* it classifies studies as the PRISMA flow does */
 };
 
 /* The file being written. */
@@ -36,6 +37,8 @@ struct evd_export_part {
     struct evd_export *sessions;
     struct evd_export_files *files;
     struct evd_results *results; /* once the columns are read */
+    struct evd_study_list *list;
+    struct evd_methods_draft *draft;
 };
 
 /* Lives in the call's arena. */

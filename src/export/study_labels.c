@@ -26,7 +26,7 @@ struct evd_label_page evd_study_labels_read(struct evd_call *call, const struct 
         }
         page.after = (struct evd_study_cursor){study->added_at, study->base.id};
         struct evd_position_facts facts = evd_position_facts_at(call, page.workflow, study, call->cut.stamp);
-        if (facts.is_gone) continue;
+        if (facts.is_gone && !labels->keeps_gone) continue;
         page.items[page.count++] = (struct evd_label_candidate){
             .study = study, .facts = facts, .is_included = is_included(page.workflow, &facts, arena)};
     }

@@ -17,6 +17,7 @@ struct evd_study_labels {
     size_t count, capacity;
     struct evd_study_cursor after;
     bool is_complete;
+    bool keeps_gone; /* removed and merged studies are candidates too */
 };
 
 /* A study that was listed at the cut. A caller that also needs one that is not included gives it a tag. */

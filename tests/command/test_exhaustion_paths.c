@@ -141,15 +141,32 @@ static void look_at_sessions(const char *version) {
                                                       &evd_command_get_study_history,
                                                       &evd_command_get_session_version_by_id,
                                                       &evd_command_get_session_changes_by_id};
-    static const struct evd_command *const wholes[] = {
-        &evd_command_export_answers_csv,     &evd_command_export_answers_ndjson, &evd_command_export_series_csv,
-        &evd_command_export_answers_xlsx,    &evd_command_export_series_xlsx,    &evd_command_export_references_csv,
-        &evd_command_export_references_xlsx, &evd_command_export_references_ris, &evd_command_export_manifest,
-        &evd_command_export_answers_long,    &evd_command_export_studies,        &evd_command_export_decisions,
-        &evd_command_export_outcomes,        &evd_command_export_screening,      &evd_command_export_review,
-        &evd_command_export_results_csv,     &evd_command_export_results_xlsx,   &evd_command_export_codebook,
-        &evd_command_export_left_out,        &evd_command_export_quotes,         &evd_command_export_exclusion_quotes,
-        &evd_command_verify_project};
+    static const struct evd_command *const wholes[] = {&evd_command_export_answers_csv,
+                                                       &evd_command_export_answers_ndjson,
+                                                       &evd_command_export_series_csv,
+                                                       &evd_command_export_answers_xlsx,
+                                                       &evd_command_export_series_xlsx,
+                                                       &evd_command_export_references_csv,
+                                                       &evd_command_export_references_xlsx,
+                                                       &evd_command_export_references_ris,
+                                                       &evd_command_export_manifest,
+                                                       &evd_command_export_answers_long,
+                                                       &evd_command_export_studies,
+                                                       &evd_command_export_decisions,
+                                                       &evd_command_export_outcomes,
+                                                       &evd_command_export_screening,
+                                                       &evd_command_export_review,
+                                                       &evd_command_export_results_csv,
+                                                       &evd_command_export_results_xlsx,
+                                                       &evd_command_export_codebook,
+                                                       &evd_command_export_left_out,
+                                                       &evd_command_export_quotes,
+                                                       &evd_command_export_exclusion_quotes,
+                                                       &evd_command_export_included_csv,
+                                                       &evd_command_export_excluded_csv,
+                                                       &evd_command_export_methods,
+                                                       &evd_command_export_characteristics_csv,
+                                                       &evd_command_verify_project};
     struct evd_ids ids = extraction_ids(&house, shared.f);
     struct reply session = extraction_read(&house, shared.f, 1);
     ids.session = imports_id(&session, "sessionId");

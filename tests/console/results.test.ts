@@ -34,6 +34,11 @@ test('every template can be published, and a form of two of them shows its resul
     'Chen 2020', 'The study', 'The study has no final answers yet.']);
   for (const name of [/Traffic lights/, /Summary/]) await page.getByRole('img', { name }).evaluate((image: any) => image.decode());
   assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Effect table' }), 'CSV'), /\nAbbott 2020,Death,.*,3,10,5,10,/);
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Codebook' }).click()]);
+  assert.match(saved.suggestedFilename(), /^\w.* - Results table - Codebook\.csv$/);
+  assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Final answers' }), 'CSV'), /Study ID,Custom ID,/);
+  await page.getByRole('button', { name: 'Show the methods' }).click();
+  await page.locator('mark', { hasText: '[name the source]' }).waitFor();
   await audit(page, 'results');
   assert.deepEqual(faults, []);
 });

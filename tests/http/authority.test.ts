@@ -119,6 +119,7 @@ const rights: [Role[], string[]][] = [
   ]],
   [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
   [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportTrafficLight', 'exportBiasSummary']],
+  [['admin', 'reconciler'], ['exportIncludedCsv', 'exportIncludedXlsx', 'exportIncludedRis', 'exportExcludedCsv', 'exportExcludedXlsx', 'exportMethods', 'exportCharacteristicsCsv', 'exportCharacteristicsXlsx']],
   [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportQuotes', 'exportExclusionQuotes']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],
   [['admin'], [

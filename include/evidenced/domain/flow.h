@@ -54,6 +54,11 @@ struct evd_flow_result {
 struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
                                          struct evd_arena *arena);
 
+#define EVD_FLOW_NO_LABEL "Not specified"
+
+/** A source or a reason as the flow names it. Borrows the text. */
+struct evd_text evd_flow_label(struct evd_text text);
+
 /** False for a dry run, and for an import that was refused or undone. */
 bool evd_flow_counts_import(const struct evd_operation *import);
 

@@ -2,41 +2,17 @@
 #include "commands/report/agreement.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
-#include "evidenced/records/list.h"
+#include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/study_update.h"
 
 _Static_assert(EVD_AGREEMENT_PAGE *EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_READ_KEYS, "a page's votes fit one get");
 
 static const struct evd_text table_name = EVD_TEXT_INIT("votes");
 
-static const struct evd_decision *read_previous(struct evd_call *call, const struct evd_decision *vote) {
-    const struct evd_decision *previous;
-    EVD_WANT(call, DECISION, vote->previous, &previous);
-    evd_reader_fetch(call);
-    return previous;
-}
-
 static void count_study(struct evd_call *call, const struct evd_profile *profile,
                         const struct evd_decision *const *votes, size_t vote_count) {
-    struct evd_arena *arena = evd_call_arena(call);
-    struct {
-        struct evd_submission *items;
-        size_t count;
-    } history = {0};
-    for (size_t i = 0; i < vote_count; i++)
-        for (const struct evd_decision *vote = votes[i]; vote != NULL && vote->profile_seq >= profile->counted_from_seq;
-             vote = read_previous(call, vote)) {
-            struct evd_submission submission = {vote->author, vote->base.stamp, vote};
-            if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
-        }
-    if (history.count == 0) return;
-    size_t count = evd_submissions_select(history.items, history.count, profile->agreement->reviewers);
-    struct evd_rating *ratings = EVD_NEW_ARRAY(arena, struct evd_rating, count);
-    for (size_t i = 0; i < count; i++) {
-        const struct evd_decision *vote = history.items[i].record;
-        struct evd_text verdict = evd_name_text(&evd_names_verdict, vote->verdict);
-        ratings[i] = (struct evd_rating){vote->author, evd_uuid_derive("verdict", &verdict, 1), verdict};
-    }
+    struct evd_rating *ratings;
+    size_t count = evd_vote_ratings_read(call, profile, votes, vote_count, &ratings);
     evd_rating_table_add(&evd_agreement_table(call, table_name)->ratings, ratings, count);
 }
 

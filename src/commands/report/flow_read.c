@@ -3,13 +3,8 @@
  * and never half of a merge. Each page is freed before the next is read.
  */
 #include "commands/report/report.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/workflow/study_update.h"
 
 enum { PAGE_RECORDS = 250 };
-
-const struct evd_parameter evd_parameter_screening = {.name = "screening", .kind = EVD_PARAMETER_UUID};
-const struct evd_parameter evd_parameter_eligibility = {.name = "eligibility", .kind = EVD_PARAMETER_UUID};
 
 struct walk {
     struct evd_call *call;
@@ -72,41 +67,10 @@ static void visit_all(struct walk *walk, enum evd_index_number index, void (*vis
     }
 }
 
-static struct evd_outcome malformed(struct evd_call *call, const struct evd_parameter *parameter, const char *detail) {
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .detail = evd_text_from(detail),
-                                .members =
-                                    evd_text_print(evd_call_arena(call), "\"parameter\":\"%s\"", parameter->name)};
-}
-
-static struct evd_outcome read_rules(struct evd_call *call, struct evd_flow_rules *rules) {
-    const struct evd_parameter *const parameters[] = {EVD_FLOW_PARAMETERS};
-    const struct evd_profile *given[2];
-    for (size_t i = 0; i < 2; i++)
-        EVD_WANT(call, PROFILE, evd_call_argument(call, parameters[i]).id, &given[i]);
-    const struct evd_workflow *workflow = evd_workflow_read(call);
-    for (size_t i = 0; i < 2; i++)
-        if (given[i] == NULL && evd_call_argument(call, parameters[i]).count > 0)
-            return malformed(call, parameters[i], "This project has no such screening profile.");
-    if (!evd_flow_rules_init(rules, workflow, given[0], given[1]))
-        return malformed(call, parameters[rules->screens],
-                         "The stages do not put the screening profiles in one order. Name the profile for titles and "
-                         "abstracts as `screening`, and the one for full texts as `eligibility`.");
-    for (struct evd_flow_profile *profile = rules->profiles; profile < rules->profiles + rules->count; profile++) {
-        int64_t newest = profile->head->published_seq;
-        profile->versions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile_version *, (size_t)newest);
-        for (int64_t age = 0; age < newest; age++)
-            EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(profile->head, newest - age),
-                     &profile->versions[age]);
-        evd_reader_fetch(call);
-    }
-    return evd_ok();
-}
-
 void evd_flow_read(struct evd_call *call) {
     struct evd_flow_reads *state = EVD_CALL_STATE(call, evd_flow_reads);
     struct walk walk = {.call = call};
-    state->outcome = read_rules(call, &walk.rules);
+    state->outcome = evd_flow_rules_read(call, UINT64_MAX, &walk.rules);
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs)) state->outcome = evd_outcome_of(EVD_REFUSED);
     if (state->outcome.code != EVD_OK) return;

@@ -6,13 +6,11 @@
 #include "evidenced/domain/flow.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/reader.h"
+#include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/flow_report.h"
 
 #define EVD_FLOW_PATH          "/v1/projects/{project}/prisma"
 #define EVD_IMPORT_SOURCE_PATH "/v1/projects/{project}/imports/{operation}/source"
-#define EVD_FLOW_PARAMETERS    &evd_parameter_screening, &evd_parameter_eligibility
-
-extern const struct evd_parameter evd_parameter_screening, evd_parameter_eligibility;
 
 /** A read hook that counts the whole project in the attempt's snapshot, and the refuse hook that goes with it. */
 void evd_flow_read(struct evd_call *call);

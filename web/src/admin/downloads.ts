@@ -1,12 +1,46 @@
 // What the Exports page offers: one row per export, one file per format.
 import type { ProjectApi } from '../api';
 
-export type ProjectScope = { api: ProjectApi; names: boolean };
+export type ProjectScope = { api: ProjectApi; names: boolean; readable: boolean };
 export type FormScope = ProjectScope & { form: string };
 
 /** The button shows `label`, or else the extension of `name`. */
 export type DownloadFile<Scope> = { name: string; label?: string; load: (scope: Scope) => Promise<Blob> };
 export type DownloadRow<Scope> = { title: string; about: string; files: DownloadFile<Scope>[] };
+
+export const extensionOf = (name: string): string => name.replace(/^.*\./, '');
+
+/** What a download is saved as, such as `Extraction - Results table - Codebook.csv`. Safe on every file system. */
+export function savedName(parts: (string | undefined)[], name: string): string {
+  const safe = (part = '') => [...part.replace(/[\\/:*?"<>|\s]+/g, ' ')].slice(0, 50).join('').trim();
+  return `${parts.map(safe).filter(Boolean).join(' - ')}.${extensionOf(name)}`;
+}
+
+// Excel and Word need the byte order mark to read accents.
+export const MANUSCRIPT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
+  {
+    title: 'Included studies',
+    about: 'As a table, or as RIS for a reference manager.',
+    files: [
+      { name: 'included.xlsx', load: ({ api }) => api.file('/exports/included-studies.xlsx', {}) },
+      { name: 'included.csv', load: ({ api }) => api.file('/exports/included-studies.csv', {}, { bom: true }) },
+      { name: 'included.ris', load: ({ api }) => api.file('/exports/included-studies.ris', {}) },
+    ],
+  },
+  {
+    title: 'Full-text exclusions',
+    about: 'Each with its reason. They add up to the numbers in the PRISMA diagram.',
+    files: [
+      { name: 'excluded.xlsx', load: ({ api }) => api.file('/exports/excluded-studies.xlsx', {}) },
+      { name: 'excluded.csv', load: ({ api }) => api.file('/exports/excluded-studies.csv', {}, { bom: true }) },
+    ],
+  },
+  {
+    title: 'Methods',
+    about: 'A draft from the project’s records. What you must add is in square brackets.',
+    files: [{ name: 'methods.txt', load: ({ api }) => api.file('/exports/methods.txt', {}, { bom: true }) }],
+  },
+];
 
 export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
   {
@@ -25,7 +59,9 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
   {
     title: 'Screening results',
     about: 'One row per study, with its result at each screening stage.',
-    files: [{ name: 'screening.csv', load: ({ api }) => api.file('/exports/screening.csv', {}) }],
+    files: [
+      { name: 'screening.csv', load: ({ api, readable }) => api.file('/exports/screening.csv', {}, { readable }) },
+    ],
   },
   {
     title: 'Screening decisions',
@@ -33,7 +69,7 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     files: [
       {
         name: 'decisions.csv',
-        load: ({ api, names }) => api.file('/exports/decisions.csv', {}, { names, unsure: true }),
+        load: ({ api, names, readable }) => api.file('/exports/decisions.csv', {}, { names, readable, unsure: true }),
       },
     ],
   },
@@ -51,8 +87,9 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
 
 function tables(table: 'answers' | 'series', gold: boolean): DownloadFile<FormScope>[] {
   return (['xlsx', 'csv'] as const).map((type) => ({
-    name: `${gold ? 'final-' : ''}${table}.${type}`,
-    load: ({ api, form, names }) => api.file(`/forms/{form}/exports/${table}.${type}`, { form }, { gold, names }),
+    name: `${table}.${type}`,
+    load: ({ api, form, names, readable }) =>
+      api.file(`/forms/{form}/exports/${table}.${type}`, { form }, { gold, names, readable }),
   }));
 }
 

@@ -5,11 +5,20 @@ import { Choice, Download } from '../ui/controls';
 import { Card, Loaded, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { BiasFigures } from './bias-figures';
-import { FORM_DOWNLOADS, PROJECT_DOWNLOADS, type DownloadRow, type FormScope } from './downloads';
+import {
+  extensionOf,
+  FORM_DOWNLOADS,
+  MANUSCRIPT_DOWNLOADS,
+  PROJECT_DOWNLOADS,
+  savedName,
+  type DownloadRow,
+  type FormScope,
+} from './downloads';
+import { MethodsDraft } from './methods-draft';
 import { Omissions } from './omissions';
 import { hasEffects, hasJudgements, resultDownloads } from './results-downloads';
 
-function Downloads<Scope>({ rows, scope }: { rows: DownloadRow<Scope>[]; scope: Scope }) {
+function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string }) {
   return (
     <ul class="list">
       {rows.map(({ title, about, files }) => (
@@ -19,8 +28,8 @@ function Downloads<Scope>({ rows, scope }: { rows: DownloadRow<Scope>[]; scope: 
             <p class="muted">{about}</p>
           </div>
           {files.map(({ name, label, load }) => (
-            <Download name={name} load={() => load(scope)}>
-              {label ?? name.replace(/^.*\./, '').toUpperCase()}
+            <Download name={savedName([formName, title, label], name)} load={() => load(scope)}>
+              {label ?? extensionOf(name).toUpperCase()}
             </Download>
           ))}
         </li>
@@ -29,14 +38,14 @@ function Downloads<Scope>({ rows, scope }: { rows: DownloadRow<Scope>[]; scope: 
   );
 }
 
-function FormExports({ scope, version }: { scope: FormScope; version: number }) {
+function FormExports({ scope, name, version }: { scope: FormScope; name: string; version: number }) {
   const { api, form } = scope;
   const published = useRead(['questions', form, version], () => api.questions(form, version));
   return (
     <Loaded from={published}>
       {(questions) => (
         <>
-          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} />
+          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
           {(hasEffects(questions) || hasJudgements(questions)) && <Omissions form={form} />}
           {hasJudgements(questions) && <BiasFigures form={form} />}
         </>
@@ -49,29 +58,40 @@ export function ExportsPage() {
   const { api, hasRole } = useProject();
   const forms = useRead(['forms'], () => api.all('/forms', {}));
   const [names, setNames] = useState(false);
+  const [readable, setReadable] = useState(true);
+  const scope = { api, names, readable };
   return (
     <Page
       title="Exports"
       actions={
-        <Choice checked={names} onChange={() => setNames(!names)}>
-          Include reviewers’ names
-        </Choice>
+        <>
+          <Choice checked={names} onChange={() => setNames(!names)}>
+            Include reviewers’ names
+          </Choice>
+          <Choice checked={!readable} onChange={() => setReadable(!readable)}>
+            Column names for scripts
+          </Choice>
+        </>
       }
     >
+      <Card title="For the manuscript">
+        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={scope} />
+        <MethodsDraft />
+      </Card>
       <Card title="Project">
         {hasRole('reviewer') && (
           <small>
             Because you also review, these files leave out others’ votes on studies that are still undecided.
           </small>
         )}
-        <Downloads rows={PROJECT_DOWNLOADS} scope={{ api, names }} />
+        <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
       </Card>
       <Loaded from={forms}>
         {(items) =>
           items.map(({ id, name, publishedVersion }) => (
             <Card key={id} title={name}>
               {publishedVersion && <LeftOut form={id} />}
-              <FormExports scope={{ api, names, form: id }} version={publishedVersion ?? 0} />
+              <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
             </Card>
           ))
         }

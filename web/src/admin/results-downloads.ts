@@ -22,6 +22,20 @@ const measuresAny = (questions: Question[], ...wanted: Question['measures'][]): 
 export const hasEffects = (questions: Question[]): boolean => measuresAny(questions, 'events', 'mean', 'sd', 'se');
 export const hasJudgements = (questions: Question[]): boolean => measuresAny(questions, 'biasDomain', 'biasOverall');
 
+const CHARACTERISTICS: DownloadRow<FormScope> = {
+  title: 'Study characteristics',
+  about: 'One row per study, for the table in your paper.',
+  files: [
+    {
+      name: 'characteristics.xlsx',
+      load: ({ api, form }) => api.file('/forms/{form}/exports/characteristics.xlsx', { form }),
+    },
+    {
+      name: 'characteristics.csv',
+      load: ({ api, form }) => api.file('/forms/{form}/exports/characteristics.csv', { form }, { bom: true }),
+    },
+  ],
+};
 const RESULTS: DownloadRow<FormScope> = {
   title: 'Results table',
   about: 'All reconciled data as one flat table, for R, Stata or Excel.',
@@ -47,6 +61,7 @@ export const resultDownloads = (questions: Question[]): DownloadRow<FormScope>[]
   questions.length === 0
     ? []
     : [
+        CHARACTERISTICS,
         RESULTS,
         ...(hasEffects(questions) ? [EFFECTS] : []),
         ...(hasJudgements(questions) ? [JUDGEMENTS] : []),

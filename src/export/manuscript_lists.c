@@ -1,0 +1,199 @@
+/*
+ * The included studies and the full-text exclusions, in the order of their labels.
+ *
+ * The runs read the labels, then the listed studies a page at a time, then the exclusions that were made elsewhere.
+ */
+#include "evidenced/domain/study.h"
+#include "evidenced/formats/reference_write.h"
+#include "evidenced/workflow/flow_report.h"
+#include "evidenced/workflow/screening_history.h"
+#include "export/manuscript.h"
+#include "export/study_labels.h"
+
+#include <assert.h>
+
+#define CITATION_COLUMNS "Authors,Year,Title,Journal,Volume,Issue,Pages,DOI,PMID"
+
+enum { INCLUDED = 1, EXCLUDED = 2 }; /* tags. Both lists label both kinds, so that no label is in both. */
+
+/* Carried from run to run, in the file's arena. */
+struct evd_study_list {
+    struct evd_study_labels labels;
+    size_t next; /* among the labels */
+};
+
+struct row {
+    size_t at; /* among the labels */
+    const struct evd_study *study;
+    struct evd_text reason;
+};
+
+struct list_page {
+    struct evd_outcome outcome;
+    struct evd_flow_rules rules;
+    struct evd_label_page labels;
+    struct row *rows;
+    size_t row_count, end;
+    const struct evd_external_step *const *steps;
+    bool *is_listed; /* parallel to `steps` */
+    size_t step_count;
+};
+
+static uint8_t tag_of(const struct evd_export_stream *stream) {
+    return stream->part.source == &evd_source_excluded ? EXCLUDED : INCLUDED;
+}
+
+static struct evd_flow_result classify(struct evd_call *call, const struct evd_flow_rules *rules,
+                                       const struct evd_study *study) {
+    if (evd_study_exists(study)) study = evd_screened_study_at(call, rules->workflow, study, call->cut.stamp);
+    if (!evd_study_exists(study) || evd_study_is_merged(study)) return (struct evd_flow_result){.key = EVD_FLOW_NONE};
+    return evd_flow_classify(rules, study, evd_call_arena(call));
+}
+
+static void read_labels(struct evd_call *call, const struct evd_study_list *list, struct list_page *page) {
+    page->labels = evd_study_labels_read(call, &list->labels);
+    for (size_t i = 0; i < page->labels.count; i++) {
+        enum evd_flow_key key = classify(call, &page->rules, page->labels.items[i].study).key;
+        if (key == EVD_FLOW_INCLUDED) page->labels.items[i].tag = INCLUDED;
+        if (key == EVD_FLOW_EXCLUDED) page->labels.items[i].tag = EXCLUDED;
+    }
+}
+
+static void read_rows(struct evd_call *call, const struct evd_study_list *list, uint8_t tag, struct list_page *page) {
+    page->rows = EVD_NEW_ARRAY(evd_call_arena(call), struct row, call->page.limit);
+    for (page->end = list->next; page->end < list->labels.count && page->row_count < call->page.limit; page->end++) {
+        if (list->labels.items[page->end].tag != tag) continue;
+        struct row *row = &page->rows[page->row_count++];
+        row->at = page->end;
+        EVD_WANT(call, STUDY, list->labels.items[page->end].id, &row->study);
+    }
+    evd_reader_fetch(call);
+    for (struct row *row = page->rows; row < page->rows + page->row_count; row++) {
+        if (row->study == NULL) page->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        if (tag == EXCLUDED) row->reason = classify(call, &page->rules, row->study).reason;
+    }
+}
+
+bool evd_manuscript_counts_step(struct evd_call *call, const struct evd_external_step *step) {
+    const struct evd_external_step *correction;
+    EVD_WANT(call, EXTERNAL_STEP, evd_step_correction_id(call, step->base.id), &correction);
+    evd_reader_fetch(call);
+    return evd_manuscript_covers(call, step->at) &&
+           (correction == NULL || !evd_manuscript_covers(call, correction->at));
+}
+
+static void read_steps(struct evd_call *call, struct evd_study_cursor after, struct list_page *page) {
+    const struct evd_value time = {.kind = EVD_VALUE_TIME, .i64 = after.added_at};
+    const struct evd_scan scan = {.index = EVD_INDEX_external_steps,
+                                  .after = evd_uuid_is_nil(after.id) ? NULL : &time,
+                                  .after_id = after.id,
+                                  .limit = EVD_LIMIT_PAGE_DEFAULT};
+    evd_reader_scan(call, &scan, &page->steps, &page->step_count);
+    page->is_listed = EVD_NEW_ARRAY(evd_call_arena(call), bool, page->step_count);
+    for (size_t i = 0; i < page->step_count; i++)
+        page->is_listed[i] = page->steps[i]->kind.value == EVD_EXTERNAL_EXCLUDED && page->steps[i]->count > 0 &&
+                             evd_manuscript_counts_step(call, page->steps[i]);
+}
+
+static void list_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct list_page *page = EVD_CALL_STATE(call, list_page);
+    const struct evd_study_list *list = stream->part.list;
+    page->outcome = evd_flow_rules_read(call, call->cut.stamp, &page->rules);
+    if (page->outcome.code != EVD_OK || list == NULL) return;
+    if (!list->labels.is_complete)
+        read_labels(call, list, page);
+    else if (list->next < list->labels.count)
+        read_rows(call, list, tag_of(stream), page);
+    else if (tag_of(stream) == EXCLUDED)
+        read_steps(call, stream->part.after, page);
+}
+
+static struct evd_outcome list_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    const struct list_page *page = call->state;
+    if (page->outcome.code != EVD_OK || stream->part.list == NULL) return page->outcome;
+    return evd_study_labels_refuse(call, &stream->part.list->labels, &page->labels);
+}
+
+static void write_citation(struct evd_sheet_writer *writer, const struct evd_study *study) {
+    const struct evd_text cells[] = {study->title, study->journal, study->volume, study->issue,
+                                     study->pages, study->doi,     study->pmid};
+    evd_sheet_text(writer, study->authors);
+    if (study->year == 0)
+        evd_sheet_text(writer, EVD_TEXT(""));
+    else
+        evd_sheet_integer(writer, study->year);
+    for (size_t i = 0; i < sizeof cells / sizeof *cells; i++)
+        evd_sheet_text(writer, cells[i]);
+    evd_sheet_end_row(writer);
+}
+
+static void write_reason(struct evd_sheet_writer *writer, struct evd_text reason, int64_t reports) {
+    evd_sheet_text(writer, evd_flow_label(reason));
+    evd_sheet_integer(writer, reports);
+}
+
+static void write_rows(struct evd_export_stream *stream, const struct list_page *page,
+                       struct evd_sheet_writer *writer) {
+    struct evd_study_list *list = stream->part.list;
+    for (const struct row *row = page->rows; row < page->rows + page->row_count; row++) {
+        list->next = row->at;
+        if (writer->csv.buffer->size_bytes >= EVD_LIMIT_EXPORT_PIECE) return;
+        if (stream->part.source == &evd_source_included_ris) {
+            evd_reference_write_ris(row->study, writer->csv.buffer);
+            continue;
+        }
+        evd_sheet_text(writer, list->labels.items[row->at].label);
+        if (tag_of(stream) == EXCLUDED) write_reason(writer, row->reason, 1);
+        write_citation(writer, row->study);
+    }
+    list->next = page->end;
+}
+
+static void write_steps(struct evd_export_stream *stream, const struct list_page *page,
+                        struct evd_sheet_writer *writer) {
+    static const struct evd_study no_study;
+    for (size_t i = 0; i < page->step_count; i++) {
+        stream->part.after = (struct evd_study_cursor){page->steps[i]->at, page->steps[i]->base.id};
+        if (!page->is_listed[i]) continue;
+        evd_sheet_text(writer, EVD_TEXT("[Excluded elsewhere: add the references]"));
+        write_reason(writer, page->steps[i]->reason, page->steps[i]->count);
+        write_citation(writer, &no_study);
+    }
+}
+
+static void write_header(struct evd_export_stream *stream, struct evd_sheet_writer *writer) {
+    stream->part.has_header = true;
+    evd_sheet_start(&stream->sheet, writer->csv.buffer);
+    if (stream->part.source == &evd_source_included_ris) return;
+    evd_sheet_header(writer, tag_of(stream) == EXCLUDED ? "Study,Reason for exclusion,Reports" : "Study");
+    evd_sheet_header(writer, CITATION_COLUMNS);
+    evd_sheet_end_row(writer);
+}
+
+static bool list_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct list_page *page = call->state;
+    struct evd_study_list *list = stream->part.list;
+    if (list == NULL) {
+        stream->part.list = EVD_NEW(&stream->part_arena, struct evd_study_list);
+        stream->part.list->labels.keeps_gone = true;
+        return true;
+    }
+    if (!list->labels.is_complete) {
+        evd_study_labels_add(&list->labels, &page->labels, &stream->part_arena);
+        return true;
+    }
+    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
+    if (!stream->part.has_header) write_header(stream, &writer);
+    if (list->next < list->labels.count) {
+        assert(page->end > list->next);
+        write_rows(stream, page, &writer);
+        return true;
+    }
+    write_steps(stream, page, &writer);
+    return page->step_count == EVD_LIMIT_PAGE_DEFAULT;
+}
+
+#define LIST                                                                                                           \
+    { .read = list_read, .refuse = list_refuse, .write = list_write, .follows_flow = true }
+
+const struct evd_export_source evd_source_included = LIST, evd_source_included_ris = LIST, evd_source_excluded = LIST;

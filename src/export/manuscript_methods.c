@@ -1,0 +1,298 @@
+/* methods.txt. The runs page through what the PRISMA flow counts, in its order. The last one writes the text. */
+#include "evidenced/domain/methods.h"
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/stopping.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/task.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/screening_history.h"
+#include "export/export.h"
+#include "export/manuscript.h"
+
+#include <assert.h>
+#include <time.h>
+
+enum pass { SOURCES, IMPORTS, STUDIES, CITATIONS, STEPS };
+enum { EXPECTED_COUNTERS = 256 };
+
+static const enum evd_index_number indexes[] = {[SOURCES] = EVD_INDEX_import_sources,
+                                                [IMPORTS] = EVD_INDEX_operations,
+                                                [STUDIES] = EVD_INDEX_all_studies,
+                                                [CITATIONS] = EVD_INDEX_citations_of_study,
+                                                [STEPS] = EVD_INDEX_external_steps};
+
+/* Carried from run to run, in the file's arena. */
+struct evd_methods_draft {
+    struct evd_methods methods;
+    struct evd_flow_tally *tally;
+    struct evd_uuid_map counters;
+    enum pass pass;
+    struct evd_value after[EVD_STORE_INDEX_PATHS];
+    evd_uuid after_id;
+};
+
+struct form_work {
+    bool is_in_form;
+    const struct evd_gold_snapshot *gold;
+    struct evd_uuids authors;
+};
+
+/* What was read for one record of the page. */
+struct item {
+    const struct evd_import_source *source; /* of an import */
+    bool is_counted;                        /* a step */
+    const struct evd_study *study;          /* at the cut; NULL if there was none */
+    struct evd_methods_votes *votes;        /* by profile */
+    struct form_work *work;                 /* by form */
+};
+
+struct methods_page {
+    struct evd_outcome outcome;
+    struct evd_flow_rules rules;
+    const struct evd_form **forms; /* in the first run */
+    const void *const *records;
+    struct item items[EVD_LIMIT_PAGE_DEFAULT];
+    size_t count, form_count;
+};
+
+/* Reading. */
+
+static struct evd_methods_votes read_votes(struct evd_call *call, const struct evd_profile *profile,
+                                           const struct evd_study *study) {
+    struct evd_methods_votes votes = {.entry = evd_screening_find(study, profile->base.id)};
+    size_t count = votes.entry->votes.count;
+    const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
+    struct evd_rating *ratings;
+    for (size_t i = 0; i < count; i++)
+        EVD_WANT(call, DECISION, votes.entry->votes.items[i].decision, &decisions[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        votes.is_adopted |= decisions[i] != NULL && !evd_uuid_is_nil(decisions[i]->adopted_by);
+    votes.rating_count = evd_vote_ratings_read(call, profile, decisions, count, &ratings);
+    votes.ratings = ratings;
+    return votes;
+}
+
+static struct form_work read_work(struct evd_call *call, evd_uuid form, const struct evd_study *study) {
+    struct form_work work = {.is_in_form = true};
+    const struct evd_gold_head *head;
+    EVD_WANT(call, GOLD_HEAD, evd_task_id(study->base.id, form), &head);
+    evd_reader_fetch(call);
+    if (head == NULL) return work;
+    EVD_WANT(call, GOLD_SNAPSHOT, evd_export_gold_at_cut(call, head->snapshot), &work.gold);
+    evd_reader_fetch(call);
+    if (work.gold == NULL || evd_gold_is_split_at(call, study, work.gold->base.id, call->cut.stamp)) return work;
+    for (size_t i = 0; i < work.gold->inputs.count; i++) {
+        const struct evd_form_session_version *version;
+        EVD_WANT(call, FORM_SESSION_VERSION, work.gold->inputs.items[i], &version);
+        evd_reader_fetch(call);
+        if (version != NULL && !evd_uuids_contain(work.authors, version->author))
+            EVD_LIST_PUT(evd_call_arena(call), work.authors, NULL, &version->author);
+    }
+    return work;
+}
+
+static void read_study(struct evd_call *call, const struct evd_methods *methods, const struct evd_flow_rules *rules,
+                       const struct evd_study *study, struct item *item) {
+    struct evd_arena *arena = evd_call_arena(call);
+    if (!evd_study_exists(study) || study->added_at > evd_stamp_ms(call->cut.stamp)) return;
+    item->study = evd_screened_study_at(call, rules->workflow, study, call->cut.stamp);
+    item->votes = EVD_NEW_ARRAY(arena, struct evd_methods_votes, rules->count);
+    item->work = EVD_NEW_ARRAY(arena, struct form_work, methods->form_count);
+    const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, item->study, arena);
+    for (size_t i = 0; i < rules->count; i++)
+        if (evd_position_counts(
+                evd_position_for_profile(rules->workflow, rules->profiles[i].head->base.id, &facts, arena)))
+            item->votes[i] = read_votes(call, rules->profiles[i].head, item->study);
+    for (size_t i = 0; i < methods->form_count; i++)
+        if (evd_position_counts(evd_position_for_form(rules->workflow, methods->forms[i].id, &facts, arena)))
+            item->work[i] = read_work(call, methods->forms[i].id, study);
+}
+
+static void methods_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct methods_page *page = EVD_CALL_STATE(call, methods_page);
+    const struct evd_methods_draft *draft = stream->part.draft;
+    page->outcome = evd_flow_rules_read(call, call->cut.stamp, &page->rules);
+    if (page->outcome.code != EVD_OK) return;
+    if (draft == NULL) {
+        page->form_count = evd_cut_forms(call, &page->forms);
+        return;
+    }
+    const struct evd_scan scan = {.index = indexes[draft->pass],
+                                  .after = evd_uuid_is_nil(draft->after_id) ? NULL : draft->after,
+                                  .after_id = draft->after_id,
+                                  .limit = EVD_LIMIT_PAGE_DEFAULT};
+    evd_reader_scan(call, &scan, &page->records, &page->count);
+    for (size_t i = 0; i < page->count; i++) {
+        const struct evd_record *record = page->records[i];
+        if (draft->pass == IMPORTS) EVD_WANT(call, IMPORT_SOURCE, record->id, &page->items[i].source);
+        if (draft->pass == STUDIES) read_study(call, &draft->methods, &page->rules, page->records[i], &page->items[i]);
+        if (draft->pass == STEPS) page->items[i].is_counted = evd_manuscript_counts_step(call, page->records[i]);
+    }
+}
+
+static struct evd_outcome methods_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    const struct methods_page *page = call->state;
+    (void)stream;
+    return page->outcome;
+}
+
+/* Counting. */
+
+static bool is_in_a_stage(const struct evd_workflow *workflow, evd_uuid form) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(workflow->stages[i].settings->form, form)) return true;
+    return false;
+}
+
+static struct evd_text order_of(const struct evd_workflow *workflow, evd_uuid profile, struct evd_arena *arena) {
+    struct evd_text order = {0};
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_settings_version *settings = workflow->stages[i].settings;
+        if (evd_uuid_equal(settings->profile, profile) && (order.size_bytes == 0 || settings->closure != NULL))
+            order = evd_closure_is_outdated(&workflow->stages[i])
+                        ? EVD_TEXT("[Priority screening was stopped on votes that no longer count. Reopen it.]")
+                        : evd_stopping_methods(settings, arena);
+    }
+    return order;
+}
+
+static struct evd_methods_draft *draft_new(const struct methods_page *page, struct evd_arena *arena) {
+    const struct evd_flow_rules *rules = &page->rules;
+    struct evd_methods_draft *draft = EVD_NEW(arena, struct evd_methods_draft);
+    struct evd_methods *methods = &draft->methods;
+    draft->tally = evd_flow_tally_new(arena);
+    evd_uuid_map_init(&draft->counters, arena, EXPECTED_COUNTERS);
+    methods->screening_count = rules->count;
+    methods->screenings = EVD_NEW_ARRAY(arena, struct evd_methods_screening, rules->count);
+    for (size_t i = 0; i < rules->count; i++) {
+        const struct evd_profile *profile = rules->profiles[i].head;
+        struct evd_methods_screening *screening = &methods->screenings[i];
+        screening->is_full_text = i > 0 || !rules->screens;
+        screening->order = order_of(rules->workflow, profile->base.id, arena);
+        screening->ratings = (struct evd_rating_table){.id = profile->base.id, .counters = &draft->counters};
+        if (screening->is_full_text && rules->count - rules->screens > 1)
+            screening->name = evd_text_copy(arena, profile->name);
+    }
+    methods->forms = EVD_NEW_ARRAY(arena, struct evd_methods_form, page->form_count);
+    for (size_t i = 0; i < page->form_count; i++)
+        if (is_in_a_stage(rules->workflow, page->forms[i]->base.id))
+            methods->forms[methods->form_count++] = (struct evd_methods_form){
+                .id = page->forms[i]->base.id, .name = evd_text_copy(arena, page->forms[i]->name)};
+    return draft;
+}
+
+static struct evd_text day_of(int64_t time_ms, struct evd_arena *arena) {
+    time_t seconds = (time_t)(time_ms / 1000);
+    struct tm day = {0};
+    char month[32] = "";
+    if (gmtime_r(&seconds, &day) != NULL) (void)strftime(month, sizeof month, "%B %Y", &day);
+    return evd_text_print(arena, "%d %s", day.tm_mday, month);
+}
+
+/* Imports arrive oldest first. */
+static void add_import(struct evd_methods_draft *draft, const struct evd_operation *import,
+                       const struct evd_import_source *source) {
+    struct evd_arena *arena = draft->counters.arena;
+    evd_flow_add_operation(draft->tally, import);
+    if (import->kind.value != EVD_OPERATION_IMPORT || !evd_flow_counts_import(import)) return;
+    if (source != NULL && source->type.value == EVD_FROM_UPDATE) return;
+    struct evd_text name =
+        evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
+    struct evd_text day = day_of(import->requested_at, arena);
+    for (size_t i = 0; i < draft->methods.imports.count; i++) {
+        if (!evd_text_equal(draft->methods.imports.items[i].source, name)) continue;
+        draft->methods.imports.items[i].last_day = day;
+        return;
+    }
+    const struct evd_methods_import first = {.source = evd_text_copy(arena, name), .first_day = day, .last_day = day};
+    EVD_LIST_PUT(arena, draft->methods.imports, NULL, &first);
+}
+
+static void add_study(struct evd_methods_draft *draft, const struct evd_flow_rules *rules, const struct item *item,
+                      struct evd_arena *scratch) {
+    struct evd_methods *methods = &draft->methods;
+    struct evd_flow_result result = evd_flow_classify(rules, item->study, scratch);
+    assert(rules->count == methods->screening_count); /* every run reads the same cut */
+    evd_flow_add_study(draft->tally, item->study, result);
+    methods->removed +=
+        item->study->removed != NULL && !evd_study_is_merged(item->study) && result.key != EVD_FLOW_REMOVED;
+    for (size_t i = 0; i < rules->count; i++)
+        evd_methods_add_votes(&methods->screenings[i], rules->profiles[i].head, &item->votes[i], scratch);
+    for (size_t i = 0; i < methods->form_count; i++)
+        if (item->work[i].is_in_form)
+            evd_methods_add_gold(&methods->forms[i], item->work[i].gold, item->work[i].authors, draft->counters.arena);
+}
+
+static struct evd_value time_value(int64_t time_ms) {
+    return (struct evd_value){.kind = EVD_VALUE_TIME, .i64 = time_ms};
+}
+
+/* Counts the record, and moves the cursor past it. */
+static void add_record(struct evd_call *call, struct evd_methods_draft *draft, const struct methods_page *page,
+                       size_t at) {
+    const struct item *item = &page->items[at];
+    const struct evd_record *record = page->records[at];
+    draft->after_id = record->id;
+    switch (draft->pass) {
+    case SOURCES: {
+        const struct evd_import_source *source = page->records[at];
+        if (source->skipped == 0 || evd_manuscript_covers(call, source->at)) evd_flow_add_source(draft->tally, source);
+        draft->after[0] = time_value(source->at);
+        break;
+    }
+    case IMPORTS: {
+        const struct evd_operation *import = page->records[at];
+        if (evd_manuscript_covers(call, import->requested_at)) add_import(draft, import, item->source);
+        draft->after[0] = time_value(import->requested_at);
+        break;
+    }
+    case STUDIES: {
+        const struct evd_study *study = page->records[at];
+        if (item->study != NULL) add_study(draft, &page->rules, item, evd_call_arena(call));
+        draft->after[0] = time_value(study->added_at);
+        break;
+    }
+    case CITATIONS: {
+        const struct evd_citation *citation = page->records[at];
+        if (evd_manuscript_covers(call, citation->added_at)) evd_flow_add_citation(draft->tally, citation);
+        draft->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = citation->study};
+        draft->after[1] = time_value(citation->added_at);
+        draft->after[2] = (struct evd_value){.kind = EVD_VALUE_I64, .i64 = citation->place};
+        break;
+    }
+    case STEPS: {
+        const struct evd_external_step *step = page->records[at];
+        if (item->is_counted) evd_flow_add_step(draft->tally, step);
+        draft->after[0] = time_value(step->at);
+        break;
+    }
+    }
+}
+
+static bool methods_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct methods_page *page = call->state;
+    struct evd_methods_draft *draft = stream->part.draft;
+    if (draft == NULL) {
+        stream->part_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES; /* as for the flow itself */
+        stream->part.draft = draft_new(page, &stream->part_arena);
+        return true;
+    }
+    for (size_t i = 0; i < page->count; i++)
+        add_record(call, draft, page, i);
+    if (page->count == EVD_LIMIT_PAGE_DEFAULT) return true;
+    if (draft->pass != STEPS) {
+        draft->pass++;
+        draft->after_id = evd_uuid_nil();
+        return true;
+    }
+    struct evd_text entries;
+    draft->methods.flow = evd_flow_finish(draft->tally, &page->rules, &entries);
+    evd_sheet_start(&stream->sheet, out);
+    evd_methods_write(&draft->methods, out);
+    return false;
+}
+
+const struct evd_export_source evd_source_methods = {
+    .read = methods_read, .refuse = methods_refuse, .write = methods_write, .follows_flow = true};

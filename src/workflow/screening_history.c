@@ -1,0 +1,173 @@
+#include "evidenced/workflow/screening_history.h"
+
+#include "evidenced/domain/screening.h"
+#include "evidenced/domain/standing.h"
+#include "evidenced/domain/study.h"
+#include "evidenced/domain/summary.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+
+static void restore_policies(struct evd_call *call, struct evd_profile *profile, evd_stamp stamp) {
+    const struct evd_scan scan = {.index = EVD_INDEX_definition_events, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_definition_event *const *events = NULL;
+    size_t count = profile->published_seq > 1 ? evd_reader_scan_all(call, scan, &events) : 0;
+    for (size_t i = 0; i < count && events[i]->base.stamp <= stamp; i++) {
+        const struct evd_version_policy *policy = events[i]->policy, *old = NULL;
+        if (policy == NULL || !evd_uuid_equal(events[i]->scope, profile->base.id)) continue;
+        for (size_t at = 0; at < profile->policies.count; at++)
+            if (profile->policies.items[at].seq == policy->seq) old = &profile->policies.items[at];
+        EVD_LIST_PUT(evd_call_arena(call), profile->policies, old, policy);
+    }
+    profile->counted_from_seq = evd_oldest_counted_seq(profile->policies.items, profile->policies.count);
+}
+
+const struct evd_profile *evd_profile_at(struct evd_call *call, evd_uuid id, evd_stamp stamp) {
+    const struct evd_profile *head;
+    const struct evd_deleted_definition *deleted;
+    if (evd_uuid_is_nil(id)) return NULL;
+    EVD_WANT(call, PROFILE, id, &head);
+    EVD_WANT(call, DELETED_DEFINITION, id, &deleted);
+    evd_reader_fetch(call);
+    if (head != NULL && head->base.stamp <= stamp) return head;
+    if (head == NULL && (deleted == NULL || deleted->base.stamp <= stamp)) return NULL;
+    struct evd_profile *profile = EVD_NEW(evd_call_arena(call), struct evd_profile);
+    profile->base = head != NULL ? head->base : deleted->base;
+    profile->name = head != NULL ? head->name : deleted->name;
+    profile->agreement = EVD_NEW(evd_call_arena(call), struct evd_agreement); /* until a version was published */
+    for (int64_t seq = head != NULL ? head->published_seq : deleted->profile_seq; seq > 0; seq--) {
+        const struct evd_profile_version *version;
+        EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(profile, seq), &version);
+        evd_reader_fetch(call);
+        if (version == NULL || version->base.stamp > stamp) continue;
+        profile->published_seq = seq;
+        profile->agreement = version->definition->agreement;
+        break;
+    }
+    restore_policies(call, profile, stamp);
+    return profile;
+}
+
+const struct evd_workflow *evd_screening_workflow_at(struct evd_call *call, evd_stamp stamp) {
+    const struct evd_workflow *workflow = evd_workflow_at(call, stamp);
+    for (struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++) {
+        rules->workflow = workflow;
+        rules->profile = evd_profile_at(call, rules->settings->profile, stamp);
+        rules->required = evd_profile_at(call, rules->settings->requires_include, stamp);
+    }
+    return workflow;
+}
+
+static void restore_lifecycle(struct evd_call *call, struct evd_study *study, evd_stamp stamp) {
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study->base.id};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_events_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_study_event *const *events;
+    size_t count = evd_reader_scan_all(call, scan, &events);
+    study->removed = NULL;
+    study->retrieval = (struct evd_name){0};
+    for (size_t i = 0; i < count && events[i]->base.stamp <= stamp; i++) {
+        int kind = events[i]->kind.value;
+        study->removed = evd_study_removal_of(events[i], evd_call_arena(call));
+        if (events[i]->changes_retrieval) study->retrieval = events[i]->retrieval;
+        if (kind == EVD_STUDY_SOUGHT) study->retrieval = evd_name_of(EVD_RETRIEVAL_SOUGHT);
+        if (kind == EVD_STUDY_RETRIEVED) study->retrieval = evd_name_of(EVD_RETRIEVAL_RETRIEVED);
+        if (kind == EVD_STUDY_NOT_RETRIEVED) study->retrieval = evd_name_of(EVD_RETRIEVAL_NOT_RETRIEVED);
+    }
+}
+
+static const struct evd_decision *read_decision(struct evd_call *call, evd_uuid id) {
+    const struct evd_decision *decision;
+    EVD_WANT(call, DECISION, id, &decision);
+    evd_reader_fetch(call);
+    return decision;
+}
+
+static struct evd_vote *read_vote(struct evd_call *call, evd_uuid id) {
+    const struct evd_decision *decision = read_decision(call, id);
+    if (decision == NULL) return NULL;
+    const struct evd_vote vote = {.reviewer = decision->author,
+                                  .decision = id,
+                                  .verdict = decision->verdict,
+                                  .reason = decision->reason,
+                                  .profile_seq = decision->profile_seq,
+                                  .origin = decision->origin};
+    return evd_arena_copy(evd_call_arena(call), &vote, sizeof vote);
+}
+
+/* An entry that evaluates to `outcome`. */
+static struct evd_profile_summary entry_of(struct evd_call *call, const struct evd_profile *profile,
+                                           const struct evd_profile_summary *now,
+                                           const struct evd_screening_outcome *outcome) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_profile_summary entry = {.profile = now->profile,
+                                        .outcome = evd_arena_copy(arena, outcome, sizeof *outcome),
+                                        .adjudication = read_vote(call, outcome->adjudication),
+                                        .adjudicated_inputs = outcome->inputs};
+    for (size_t i = 0; i < outcome->inputs.count; i++) {
+        const struct evd_vote *vote = read_vote(call, outcome->inputs.items[i]);
+        if (vote != NULL) EVD_LIST_PUT(arena, entry.votes, NULL, vote);
+    }
+    /* Votes that had stopped counting still show that screening had begun. */
+    for (size_t i = 0; i < now->votes.count; i++)
+        if (!evd_vote_counts(&now->votes.items[i], profile))
+            EVD_LIST_PUT(arena, entry.votes, NULL, &now->votes.items[i]);
+    /* A merge or an overrule can make a conflict of votes that agree. */
+    if (outcome->final.value == EVD_SCREENING_CONFLICT) {
+        entry.merge_conflict = EVD_NEW(arena, struct evd_merge_conflict);
+        entry.merge_conflict->inputs = outcome->inputs;
+    }
+    return entry;
+}
+
+static const struct evd_profile *profile_in(const struct evd_workflow *workflow, evd_uuid id) {
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++) {
+        if (evd_uuid_equal(rules->settings->profile, id)) return rules->profile;
+        if (evd_uuid_equal(rules->settings->requires_include, id)) return rules->required;
+    }
+    return NULL;
+}
+
+const struct evd_study *evd_screened_study_at(struct evd_call *call, const struct evd_workflow *workflow,
+                                              const struct evd_study *study, evd_stamp stamp) {
+    if (study->base.stamp <= stamp) return study;
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    struct evd_study *past = evd_arena_copy(arena, study, sizeof *study);
+    if (study->event_count > 0) restore_lifecycle(call, past, stamp);
+    past->summary = EVD_NEW(arena, struct evd_canonical_summary);
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_profile_summary *now = &summary->profiles.items[i];
+        const struct evd_profile *profile = profile_in(workflow, now->profile);
+        const struct evd_screening_outcome *outcome =
+            profile == NULL ? NULL : evd_outcome_at(call, study, now->profile, stamp);
+        if (outcome == NULL) continue;
+        struct evd_profile_summary entry = entry_of(call, profile, now, outcome);
+        EVD_LIST_PUT(arena, past->summary->profiles, NULL, &entry);
+    }
+    return past;
+}
+
+size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *profile,
+                             const struct evd_decision *const *votes, size_t vote_count,
+                             struct evd_rating **ret_ratings) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct {
+        struct evd_submission *items;
+        size_t count;
+    } history = {0};
+    for (size_t i = 0; i < vote_count; i++)
+        for (const struct evd_decision *vote = votes[i]; vote != NULL && vote->profile_seq >= profile->counted_from_seq;
+             vote = read_decision(call, vote->previous)) {
+            struct evd_submission submission = {vote->author, vote->base.stamp, vote};
+            if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
+        }
+    size_t count =
+        history.count == 0 ? 0 : evd_submissions_select(history.items, history.count, profile->agreement->reviewers);
+    *ret_ratings = EVD_NEW_ARRAY(arena, struct evd_rating, count);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_decision *vote = history.items[i].record;
+        struct evd_text verdict = evd_name_text(&evd_names_verdict, vote->verdict);
+        (*ret_ratings)[i] = (struct evd_rating){vote->author, evd_uuid_derive("verdict", &verdict, 1), verdict};
+    }
+    return count;
+}

@@ -1,0 +1,142 @@
+// The lists of included and excluded studies, the table of characteristics, the methods, and readable headings.
+import assert from 'node:assert/strict';
+import { rmSync, writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import type { Caller, Schemas } from './support/caller.js';
+import { parseCsv } from './support/csv.js';
+import { Daemon } from './support/daemon.js';
+import { Extraction } from './support/extraction.js';
+import { expectFlow, importCsv } from './support/flow.js';
+import { approve } from './support/gold.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { merge, split } from './support/merging.js';
+import { posted, read, settled } from './support/publishing.js';
+import { ranked } from './support/ranking.js';
+import { cells, exported } from './support/results.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+const files = ['included-studies.csv', 'included-studies.ris', 'excluded-studies.csv', 'methods.txt'];
+const single = { agreement: { mode: 'single' } } as const;
+
+async function file(review: Review, name: string, query = '', caller: Caller = review.admin): Promise<string> {
+  const reply = caller.get(`${review.path}/exports/${name}${query}`);
+  await body(reply);
+  return (await reply).text;
+}
+const all = (review: Review, query = '') => Promise.all(files.map(name => file(review, name, query)));
+const included = async (review: Review) => cells(await file(review, 'included-studies.csv'), 'Study');
+const excluded = async (review: Review) => cells(await file(review, 'excluded-studies.csv'), 'Study', 'Reason for exclusion', 'Reports');
+const methods = async (review: Review) => (await file(review, 'methods.txt')).replace(/\d+ [A-Z][a-z]+ 20\d\d/g, 'DAY');
+const now = async (review: Review) => `?asOf=${JSON.parse(await exported(review, 'manifest.json')).cut.asOf}`;
+
+function asAdmin(review: Review, ...words: string[]): string {
+  const token = `${dataOf(daemon)}.token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  try {
+    return ctl(['export', ...words, '--project', review.project, '--server', daemon.api, '--token-file', token]);
+  } finally {
+    rmSync(token);
+  }
+}
+
+test('the lists and the methods agree with the flow, and earlier ones outlast every change', async () => {
+  const review = await Review.create(daemon), { admin, path } = review;
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  const authors = ['Lee A', 'Lee B', 'Moss C', '=Hart D', 'Roy E', 'Zorn F', 'Abe G'];
+  await importCsv(review, `pmid,title,authors,year\n${authors.map((name, at) => `${at + 1},Study ${at},${name},2020\n`).join('')}`, '?source=Embase');
+  await importCsv(review, 'pmid,title\n1,Study 0\n', '?source=ICTRP&sourceType=register');
+  const { items }: Schemas['StudyPage'] = await read(review, '/studies'), id = (at: number) => items.find(({ pmid }) => pmid === `${at + 1}`)!.id;
+  const abstracts = await Screening.add(review, single), exclusionReasons = [{ id: 'p', label: 'Population' }, { id: 'd', label: '@Design' }];
+  const texts = await Screening.add(review, { agreement: { mode: 'dual' }, exclusionReasons }, { requiresInclude: abstracts.profile });
+  for (const at of authors.keys()) await body(abstracts.decide(ada, id(at), at === 6 ? 'exclude' : 'include'));
+  for (const [at, reasons] of [['', ''], ['', ''], ['d', 'p'], ['', 'p'], ['', ''], ['p']].entries())
+    for (const [who, reason] of reasons.entries())
+      await body(texts.decide([ada, ben][who]!, id(at), reason ? 'exclude' : 'include', reason ? { reason } : {}));
+  await body(texts.adjudicate(admin, (await texts.conflicts())[0]!, 'exclude', { reason: 'd' }));
+  const step = await body(admin.post(`${path}/prisma/steps`, { kind: 'excluded', count: 3, source: 'Embase', reason: 'Population' }));
+  await posted(admin, `${path}/studies/${id(4)}/remove`, { reason: 'Retracted' });
+  await review.addForm({ target: 1 }, [{ id: 'n', label: 'Size', kind: 'integer' }]);
+
+  await expectFlow(review, { new_reports: 2, dbr_excluded: 6, 'dbr_excluded/Population': 4, 'dbr_excluded/@Design': 1, 'dbr_excluded/Retracted': 1 });
+  assert.deepEqual(await included(review), ['Lee 2020a', 'Lee 2020b']);
+  assert.deepEqual(await excluded(review), [
+    "'=Hart 2020|'@Design|1", 'Moss 2020|Population|1', 'Roy 2020|Retracted|1', '[Excluded elsewhere: add the references]|Population|3']);
+  assert.deepEqual((await file(review, 'included-studies.ris')).match(/(?<=TI {2}- ).*/g)!.sort(), ['Study 0', 'Study 1']);
+  const paragraphs = (await methods(review)).split('\n\n');
+  assert.deepEqual(paragraphs.slice(0, 3), [
+    'Records were identified from Embase (n = 10; imported on DAY) and ICTRP (n = 1; imported on DAY). ' +
+      '[Add the date on which each source was last searched, and its search strategy.] Duplicates were removed (n = 1).',
+    'Titles and abstracts were screened by one reviewer (n = 6).',
+    // 3 of 4 agree, and chance gives 1/2.
+    'Full texts were assessed by two reviewers (n = 4). In all, 2 reviewers took part. Where reviewers voted independently (n = 4), ' +
+      "their agreement was 75.0% (Cohen's kappa = 0.50). Disagreements were settled by a person who had not voted (n = 1)."]);
+  assert.equal((await read(review, `/profiles/${texts.profile}/agreement`)).pairs[0].cohenKappa, '0.500000');
+  assert.match(paragraphs.at(-1)!, /screened elsewhere \(n = 3\).*removed after screening began \(n = 1\).*await a decision \(n = 1\)/);
+
+  const earlier = await now(review), bytes = await all(review);
+  assert.deepEqual([asAdmin(review, 'included'), asAdmin(review, 'included', '--ris'), asAdmin(review, 'excluded'), asAdmin(review, 'methods')], bytes);
+  for (const name of ['included-studies.xlsx', 'excluded-studies.xlsx']) assert.match(await file(review, name), /^PK/);
+
+  // Nothing shows which way the one vote on the last full text went.
+  const blinded = await review.member('reviewer', 'reconciler');
+  await body(texts.decide(ada, id(5), 'include', { baseDecision: (await texts.read(ada, id(5))).own!.id }));
+  assert.deepEqual(await Promise.all(files.map(name => file(review, name, '', blinded))), bytes);
+
+  await body(abstracts.decide(ada, id(2), 'exclude', { baseDecision: (await abstracts.read(ada, id(2))).own!.id }));
+  await posted(admin, `${path}/studies/${id(4)}/restore`, {});
+  await body(admin.post(`${path}/prisma/steps`, { kind: 'excluded', count: 0, supersedes: step.id }));
+  await merge(review, id(1), id(0));
+  await expectFlow(review, { new_reports: 2, dbr_excluded: 1 });
+  assert.deepEqual([await included(review), await excluded(review)], [['Lee 2020', 'Roy 2020'], ["'=Hart 2020|'@Design|1"]]);
+  assert.deepEqual(await all(review, earlier), bytes);
+  await split(review, id(1));
+  await body(ada.post(`${path}/studies/${id(4)}/retrieval`, { status: 'notRetrieved' }));
+  await posted(admin, `${path}/members`, { investigatorId: ben.id, roles: ['observer'] });
+  assert.deepEqual(await included(review), ['Lee 2020a', 'Lee 2020b']);
+
+  const profile = `/profiles/${texts.profile}`;
+  const draft = await posted(admin, `${path}${profile}/draft`, { baseVersion: (await read(review, profile)).version, definition: single });
+  await posted(admin, `${path}${profile}/publications`, { baseVersion: draft.version, policy: { completed: 'notCounted' } });
+  await settled(review);
+  await importCsv(review, 'pmid,title\n99,Late\n', '?source=Scopus');
+  assert.deepEqual([await included(review), await excluded(review)], [[], []]);
+  assert.match(await methods(review), /Scopus \(n = 1;.*Full texts were assessed \[no decision is final yet\]/s);
+  await Screening.add(review, single);
+  assert.match((await admin.refused('Malformed', 'GET', `${path}/exports/methods.txt`)).detail, /one order/);
+  assert.match(asAdmin(review, 'methods', '--screening', abstracts.profile), /screened by one reviewer \(n = 7\)/);
+  assert.deepEqual(await all(review, earlier), bytes);
+});
+
+test('a form gives the table of characteristics, its sentences and readable headings', async () => {
+  const made = await Extraction.done(daemon, 3), { review } = made;
+  await made.vote(2, 'exclude');
+  await approve(review);
+  await made.vote(2, 'include');
+  assert.deepEqual(parseCsv(await exported(review, 'characteristics.csv')).map(row => row.join()), [
+    'Study,Participants,Design,To check', '0 n.d.,100,rct,', '1 n.d.,100,rct,', '2 n.d.,,,The study has no final answers yet.']);
+  assert.equal(asAdmin(review, 'characteristics', '--form', review.form), await exported(review, 'characteristics.csv'));
+  assert.match(await exported(review, 'characteristics.xlsx'), /^PK/);
+  assert.match(await methods(review), /from \[name the source\] \(n = 3\).*“Data” was filled in for each study by two reviewers \(n = 2\).*without changes \(n = 2\).*no final answers yet \(n = 1\)/s);
+
+  const [plain, readable] = [parseCsv(await made.file('answers.csv')), parseCsv(await made.file('answers.csv', '&readable=true'))];
+  assert.deepEqual(readable.slice(1), plain.slice(1));
+  assert.ok(readable[0]!.includes('Participants'));
+  for (const table of [await made.file('series.csv', '&readable=true'), await made.file('answers.csv', '&readable=true'),
+    asAdmin(review, 'decisions', '--readable', '--names'), asAdmin(review, 'screening', '--readable')])
+    assert.deepEqual(parseCsv(table)[0]!.filter(name => /^[a-z]+(\/|[A-Z]|$)|\//.test(name)), []);
+});
+
+test('the methods span pages of studies, and describe priority screening', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await review.addStudies(Array.from({ length: 120 }, (_, at) => ({ customId: `${at}`, title: `Trial ${at}` })));
+  const screening = await Screening.add(review, single, { order: 'priority' });
+  for (const at of [0, 60, 119]) await body(screening.decide(ada, review.studies[at]!, 'include'));
+  await ranked(screening);
+  assert.deepEqual(await included(review), ['0 n.d.', '119 n.d.', '60 n.d.']);
+  assert.match(await methods(review), /\(n = 120\).*one reviewer \(n = 3\)\. Records were screened in order of predicted relevance.*await a decision \(n = 117\)/s);
+});

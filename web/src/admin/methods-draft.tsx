@@ -1,0 +1,27 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../context';
+import { Button } from '../ui/controls';
+
+/** Odd pieces are in square brackets: what the authors must add. */
+const piecesOf = (paragraph: string): string[] => paragraph.split(/(\[[^\]]*\])/);
+
+/** The methods on the page. They are read on request, because that goes through the whole project. */
+export function MethodsDraft() {
+  const { api } = useProject();
+  const [text, setText] = useState('');
+  return (
+    <>
+      <Button onClick={async () => setText(await (await api.file('/exports/methods.txt', {})).text())}>
+        Show the methods
+      </Button>
+      <div class="stack" aria-live="polite">
+        {text &&
+          text
+            .split('\n\n')
+            .map((paragraph) => (
+              <p>{piecesOf(paragraph).map((piece, at) => (at % 2 ? <mark>{piece}</mark> : piece))}</p>
+            ))}
+      </div>
+    </>
+  );
+}
