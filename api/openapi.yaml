@@ -9206,6 +9206,12 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Study"
+        - name: linked
+          in: query
+          description: Add the files of the study's other reports, with the main report's first.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -22565,6 +22571,471 @@ paths:
         - LockNotHeld
         - LockUnavailable
         - OutOfMemory
+  /v1/projects/{project}/studies/{study}/link:
+    post:
+      operationId: linkReport
+      tags:
+        - Studies
+      summary: Link a report to its study's main report
+      description: |-
+        The report is still screened, but leaves the forms: the study is extracted on its main report. Reports that are linked
+        to this one move with it. To change a study's main report, link the present one to its successor.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReportLinkRequest"
+            example:
+              mainReportId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: LinkReport
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/unlink:
+    post:
+      operationId: unlinkReport
+      tags:
+        - Studies
+      summary: Unlink a report
+      description: |-
+        It is a study of its own again, with any answers that it had. Refused unless `mainReportId` is its main report.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReportLinkRequest"
+            example:
+              mainReportId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UnlinkReport
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/reports:
+    get:
+      operationId: listStudyReports
+      tags:
+        - Studies
+      summary: List the reports of a study
+      description: |-
+        The main report comes first. Any of the reports gives the same list, and a record without links lists only itself.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StudyReportList"
+              example:
+                items:
+                  - id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+                    title: Aspirin and early recurrence
+                    year: 2019
+                    mainReportId: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListStudyReports
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/link-suggestions:
+    get:
+      operationId: listLinkSuggestions
+      tags:
+        - Studies
+      summary: Suggest reports to link
+      description: |-
+        Records that name the same trial registration number, unless all are linked or all are excluded. It reads the whole project.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkSuggestionList"
+              example:
+                items: []
+                total: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListLinkSuggestions
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/prisma:
     get:
       operationId: getFlow
@@ -22589,6 +23060,19 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
         - name: report
           in: query
           description: A frozen report to read instead of the current flow.
@@ -22698,6 +23182,19 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
         - name: report
           in: query
           description: A frozen report to read instead of the current flow.
@@ -22794,6 +23291,19 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
         - name: report
           in: query
           description: A frozen report to read instead of the current flow.
@@ -22894,6 +23404,19 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
         - name: report
           in: query
           description: A frozen report to read instead of the current flow.
@@ -23042,6 +23565,19 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+          schema:
+            type: string
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         required: true
@@ -25567,7 +26103,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -25700,7 +26236,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -25848,7 +26384,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -25990,7 +26526,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26141,7 +26677,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26273,7 +26809,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26404,7 +26940,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26502,7 +27038,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26604,7 +27140,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26719,7 +27255,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26844,7 +27380,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -26954,7 +27490,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27083,7 +27619,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27203,7 +27739,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27330,7 +27866,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27461,7 +27997,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27586,7 +28122,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27705,7 +28241,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27804,7 +28340,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -27908,7 +28444,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28014,7 +28550,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28119,7 +28655,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28225,7 +28761,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28323,7 +28859,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28419,7 +28955,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28522,7 +29058,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28631,7 +29167,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28745,7 +29281,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28864,7 +29400,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -28973,7 +29509,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -29088,7 +29624,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -29204,7 +29740,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -29302,7 +29838,7 @@ paths:
         - name: asOf
           in: query
           description: |-
-            Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
           schema:
             type: string
@@ -35314,7 +35850,7 @@ components:
       properties:
         items:
           type: array
-          maxItems: 3200
+          maxItems: 99200
           items:
             $ref: "#/components/schemas/FileView"
           description: All of them.
@@ -35626,7 +36162,8 @@ components:
       properties:
         complete:
           type: boolean
-          description: No record awaits a decision, no import is running, and the numbers entered as steps fit the counted ones.
+          description: No record awaits a decision, no import is running, the numbers entered as steps fit the counted ones, and
+            each included study has an included main report.
         profiles:
           type: array
           maxItems: 64
@@ -35647,12 +36184,21 @@ components:
           description: SHA-256 of the lists of studies behind the counts.
         warnings:
           type: array
-          maxItems: 16
+          maxItems: 18
           items:
             type: string
             maxLength: 2000
             x-max-bytes: 2000
-          description: Entered numbers that cannot be right, and files that are counted twice. Absent if there are none.
+          description: Entered numbers that cannot be right, files that are counted twice, links that need attention, and changes
+            to the previous version. Absent if there are none.
+        previousReportId:
+          type: string
+          format: uuid
+          description: The frozen report that this flow updates.
+        asOf:
+          type: string
+          format: date-time
+          description: The earlier time that the flow shows.
     FlowCount:
       type: object
       description: One number of the flow.
@@ -36284,6 +36830,11 @@ components:
           format: int64
           minimum: 0
           description: Their gold drew on a study that was split off.
+        linked:
+          type: integer
+          format: int64
+          minimum: 0
+          description: They are linked to a main report. Absent if there are none.
     GoldOrigin:
       type: string
       description: "`singleReviewer`: the only candidate's value. `unanimous`: every candidate's value. `reconciled`: the
@@ -37209,6 +37760,42 @@ components:
           x-max-bytes: 200
           description: The last part of the link.
       additionalProperties: false
+    LinkSuggestion:
+      type: object
+      description: Records that may report one study.
+      required:
+        - registration
+        - reports
+      properties:
+        registration:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The number that they share.
+        reports:
+          type: array
+          maxItems: 31
+          items:
+            $ref: "#/components/schemas/StudyReport"
+          description: Oldest first; at most 31.
+    LinkSuggestionList:
+      type: object
+      description: Suggested links.
+      required:
+        - items
+        - total
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/LinkSuggestion"
+          description: The first 200 by registration number.
+        total:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many there are.
     LockHeld:
       type: object
       description: The study is locked. Another holder has the study's lock.
@@ -39385,8 +39972,8 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: "`added`, `stageCreated`, `settings`, `screening`, `batchOpened`, `granted`, `notInBatch`, or the kind of a
-            lifecycle event."
+          description: "`added`, `stageCreated`, `settings`, `screening`, `batchOpened`, `granted`, `notInBatch`, `linked`,
+            `unlinked`, or the kind of a lifecycle event."
         sourceId:
           type: string
           format: uuid
@@ -41257,6 +41844,17 @@ components:
           format: int64
           minimum: 1
           description: The stage's `settingsVersion` that the administrator looked at.
+      additionalProperties: false
+    ReportLinkRequest:
+      type: object
+      description: A link between two reports.
+      required:
+        - mainReportId
+      properties:
+        mainReportId:
+          type: string
+          format: uuid
+          description: The study's main report.
       additionalProperties: false
     RequestChangeRequest:
       type: object
@@ -43832,6 +44430,53 @@ components:
           format: int64
           minimum: 0
           description: The number of corrections to the study's fields.
+    StudyReport:
+      type: object
+      description: One report of a study.
+      required:
+        - id
+        - title
+        - mainReportId
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its study id.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its title.
+        year:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 9999
+          description: Its year.
+        mainReportId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The report that it is linked to.
+        shouldBeMain:
+          type: boolean
+          description: It has passed screening and the main report has not, so nobody extracts the study. For administrators and
+            reconcilers.
+    StudyReportList:
+      type: object
+      description: The reports of one study.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 31
+          items:
+            $ref: "#/components/schemas/StudyReport"
+          description: The main report and those linked to it.
     StudyRow:
       type: object
       description: One study as a source lists it. A title or an identifier is needed.

@@ -4,12 +4,13 @@
 
 #include "evidenced/base/buffer.h"
 
-#define PROFILES (EVD_CTL_TAKES(SCREENING) | EVD_CTL_TAKES(ELIGIBILITY))
+#define FLOW_OPTIONS                                                                                                   \
+    (EVD_CTL_TAKES(SCREENING) | EVD_CTL_TAKES(ELIGIBILITY) | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(AS_OF))
 
 /* `count`: of which to list the studies, or NULL. */
 static struct evd_ctl_call flow_call(struct evd_ctl *ctl, enum evd_ctl_path what, const char *count) {
     static const enum evd_ctl_option options[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY,
-                                                  EVD_CTL_OPTION_REPORT, EVD_CTL_OPTION_PART};
+                                                  EVD_CTL_OPTION_REPORT, EVD_CTL_OPTION_PART, EVD_CTL_OPTION_PREVIOUS};
     struct evd_ctl_call call = evd_ctl_call_of(ctl, what, NULL, NULL);
     struct evd_buffer path;
     evd_buffer_init(&path, &ctl->arena, 0);
@@ -18,6 +19,8 @@ static struct evd_ctl_call flow_call(struct evd_ctl *ctl, enum evd_ctl_path what
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
         if (evd_ctl_has(ctl, options[i]))
             evd_ctl_query(&path, evd_ctl_options[options[i]].name, evd_text_from(evd_ctl_value(ctl, options[i])));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_AS_OF))
+        evd_ctl_query(&path, "asOf", evd_text_from(evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF)));
     call.path = evd_text_copy(&ctl->arena, evd_buffer_text(&path)).bytes;
     return call;
 }
@@ -75,7 +78,7 @@ static enum evd_ctl_exit get_flow(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_prisma = {
     EVD_CTL_PROJECT_VERB("prisma", "", TEXT, 0,
-                         EVD_CTL_READING | PROFILES | EVD_CTL_TAKES(REPORT) | EVD_CTL_TAKES(OUTPUT), 0),
+                         EVD_CTL_READING | FLOW_OPTIONS | EVD_CTL_TAKES(REPORT) | EVD_CTL_TAKES(OUTPUT), 0),
     .summary = "Show the PRISMA 2020 flow, or write its diagram.",
     .details = "The extension of --output selects SVG, CSV or JSON. Without it, the non-zero counts are printed.",
     .example = "evidencectl prisma -o flow.svg",
@@ -94,7 +97,7 @@ static enum evd_ctl_exit list_studies(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_prisma_studies = {
     EVD_CTL_PROJECT_VERB("prisma studies", "KEY", TEXT, 1,
-                         EVD_CTL_READING | PROFILES | EVD_CTL_TAKES(REPORT) | EVD_CTL_TAKES(PART), 0),
+                         EVD_CTL_READING | FLOW_OPTIONS | EVD_CTL_TAKES(REPORT) | EVD_CTL_TAKES(PART), 0),
     .summary = "List the studies behind one count of the flow.",
     .example = "evidencectl prisma studies dbr_excluded",
     .run = list_studies,
@@ -106,7 +109,7 @@ static enum evd_ctl_exit freeze(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_prisma_freeze = {
-    EVD_CTL_PROJECT_VERB("prisma freeze", "NAME", TEXT, 1, EVD_CTL_CHANGING | PROFILES, 0),
+    EVD_CTL_PROJECT_VERB("prisma freeze", "NAME", TEXT, 1, EVD_CTL_CHANGING | FLOW_OPTIONS, 0),
     .summary = "Store the flow as an immutable report, and print its id.",
     .run = freeze,
 };

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/capacity.h"
 #include "evidenced/domain/claim.h"
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
@@ -61,9 +62,8 @@ bool evd_work_is_dormant(const struct evd_stage_rules *rules, const struct evd_s
                          struct evd_arena *arena) {
     struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
     if (!evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena))) return true;
-    if (rules->form != NULL &&
-        evd_position_in_stage_form(rules->workflow, rules, &facts, arena) == EVD_POSITION_NOT_RETRIEVED)
-        return true;
+    enum evd_position form = evd_position_in_stage_form(rules->workflow, rules, &facts, arena);
+    if (rules->form != NULL && (form == EVD_POSITION_NOT_RETRIEVED || form == EVD_POSITION_LINKED)) return true;
     return evd_screening_excluded_by_others(study, rules->profile, reviewer, arena);
 }
 
@@ -141,6 +141,10 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
     bool claimed = claim != NULL;
     if (slot.kind == EVD_SLOT_FORM && now_ms < rules->form->paused_until && !claimed)
         return evd_outcome_of(EVD_PUBLICATION_IN_PROGRESS);
+    if (slot.kind == EVD_SLOT_FORM && evd_link_exists(study))
+        return (struct evd_outcome){
+            .code = EVD_STEP_LOCKED,
+            .detail = EVD_TEXT("This report is linked to a study's main report. Extract the study there.")};
     enum evd_position position = evd_study_stage_position(rules, study, arena);
     if (position == EVD_POSITION_NOT_RETRIEVED)
         return (struct evd_outcome){

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 /* Of the facts that one transaction wrote, the last in this order is reported as the cause. */
-enum effect { RETRIEVAL, OUTCOME, BATCHED, OPENED, ALL_OPENED, SETTINGS, LISTED, UNLISTED };
+enum effect { RETRIEVAL, LINK, OUTCOME, BATCHED, OPENED, ALL_OPENED, SETTINGS, LISTED, UNLISTED };
 
 struct fact {
     struct evd_pool_transition transition;
@@ -46,6 +46,12 @@ static void collect(struct replay *replay, const struct evd_pool_records *record
     const struct evd_study *study = records->study;
     replay->facts[replay->count++] = (struct fact){
         .transition = {.at_ms = study->added_at, .cause = "added", .source = study->imported_by}, .effect = LISTED};
+    for (size_t i = 0; i < study->link_changes.count; i++) {
+        const struct evd_link_change *change = &study->link_changes.items[i];
+        const char *cause = evd_uuid_is_nil(change->main) ? "unlinked" : "linked";
+        replay->facts[replay->count++] =
+            (struct fact){{evd_stamp_ms(change->stamp), change->stamp, cause, change->main, false}, LINK, change};
+    }
     for (size_t i = 0; i < records->settings_count; i++) {
         const struct evd_settings_version *settings = records->settings[i];
         bool creates = settings->seq == 1 && evd_uuid_equal(settings->stage, records->stage);
@@ -111,6 +117,8 @@ static void apply(struct replay *replay, const struct fact *fact) {
     } else if (fact->effect == BATCHED || fact->effect == OPENED || fact->effect == ALL_OPENED) {
         replay->is_batched = fact->effect != ALL_OPENED;
         if (fact->effect == OPENED) replay->study.opened_in = (struct evd_uuids){&replay->stage, 1};
+    } else if (fact->effect == LINK) {
+        replay->study.is_linked = !evd_uuid_is_nil(fact->transition.source);
     } else if (fact->effect == RETRIEVAL) {
         replay->study.is_not_retrieved =
             evd_study_event_leaves_unretrieved(fact->record, replay->study.is_not_retrieved);
@@ -128,8 +136,8 @@ static bool is_in_pool(const struct replay *replay, struct evd_arena *arena) {
 
 struct evd_pool_transition *evd_pool_history(const struct evd_pool_records *records, struct evd_arena *arena,
                                              size_t *ret_count) {
-    size_t total =
-        1 + records->settings_count + records->outcome_count + 2 * records->event_count + records->ledger_count;
+    size_t total = 1 + records->settings_count + records->outcome_count + 2 * records->event_count +
+                   records->ledger_count + records->study->link_changes.count;
     struct replay replay = {.facts = EVD_NEW_ARRAY(arena, struct fact, total),
                             .stage = records->stage,
                             .workflow.stages = EVD_NEW_ARRAY(arena, struct evd_stage_rules, records->settings_count),

@@ -1,5 +1,6 @@
 #include "evidenced/domain/position.h"
 
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
@@ -21,6 +22,7 @@ struct evd_position_facts evd_position_facts_of(const struct evd_workflow *workf
     if (!evd_study_is_there(study)) return (struct evd_position_facts){.is_gone = true};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_position_facts facts = {.is_not_retrieved = study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED,
+                                       .is_linked = evd_link_exists(study),
                                        .opened_in = study->open_in,
                                        .added_at = study->added_at};
     if (summary->profiles.count > 0) facts.voted_under.items = EVD_NEW_ARRAY(arena, evd_uuid, summary->profiles.count);
@@ -102,6 +104,8 @@ static enum evd_position position_of(const struct evd_workflow *workflow, const 
     if (facts->is_not_retrieved && !(evd_uuid_is_nil(required) && evd_uuid_is_nil(own)))
         return EVD_POSITION_NOT_RETRIEVED;
     if (is_set_aside(rules->settings, facts)) return EVD_POSITION_SET_ASIDE;
+    bool is_for_form = !evd_uuid_is_nil(rules->settings->form) && evd_uuid_equal(own, rules->settings->profile);
+    if (facts->is_linked && is_for_form) return EVD_POSITION_LINKED;
     bool is_opened = !evd_stage_is_batched(rules) || evd_uuids_contain(facts->opened_in, rules->settings->stage);
     return is_opened ? EVD_POSITION_OPEN : EVD_POSITION_NOT_OPENED;
 }
@@ -165,11 +169,14 @@ enum evd_position evd_study_profile_position(const struct evd_workflow *workflow
 }
 
 const char *evd_position_name(enum evd_position position) {
-    static const char *const names[EVD_POSITIONS] = {
-        [EVD_POSITION_GONE] = "gone",          [EVD_POSITION_EXCLUDED] = "excluded",
-        [EVD_POSITION_WAITING] = "waiting",    [EVD_POSITION_NOT_RETRIEVED] = "notRetrieved",
-        [EVD_POSITION_SET_ASIDE] = "setAside", [EVD_POSITION_NOT_OPENED] = "notOpened",
-        [EVD_POSITION_OPEN] = "open"};
+    static const char *const names[EVD_POSITIONS] = {[EVD_POSITION_GONE] = "gone",
+                                                     [EVD_POSITION_EXCLUDED] = "excluded",
+                                                     [EVD_POSITION_WAITING] = "waiting",
+                                                     [EVD_POSITION_NOT_RETRIEVED] = "notRetrieved",
+                                                     [EVD_POSITION_SET_ASIDE] = "setAside",
+                                                     [EVD_POSITION_LINKED] = "linked",
+                                                     [EVD_POSITION_NOT_OPENED] = "notOpened",
+                                                     [EVD_POSITION_OPEN] = "open"};
     assert(position <= EVD_POSITION_OPEN);
     return names[position];
 }

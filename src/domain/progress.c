@@ -1,5 +1,6 @@
 #include "evidenced/domain/progress.h"
 
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/standing.h"
@@ -63,6 +64,7 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_progress_entry entry = {.key = study->random_key,
                                        .added_at = study->added_at,
+                                       .is_linked = evd_link_exists(study),
                                        .is_not_retrieved = study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED};
     size_t capacity = study->external_decisions.count;
     for (size_t i = 0; i < summary->forms.count; i++)
@@ -83,7 +85,8 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
 }
 
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {
-    if (a->key != b->key || a->is_not_retrieved != b->is_not_retrieved || a->facts.count != b->facts.count)
+    if (a->key != b->key || a->is_not_retrieved != b->is_not_retrieved || a->is_linked != b->is_linked ||
+        a->facts.count != b->facts.count)
         return false;
     for (size_t i = 0; i < a->facts.count; i++) {
         const struct evd_progress_fact *left = &a->facts.items[i], *right = &b->facts.items[i];
@@ -179,6 +182,7 @@ static struct evd_position_facts facts_of(const struct evd_progress_entry *entry
                                           evd_uuid included[static EVD_LIMIT_SUMMARY_FORMS],
                                           evd_uuid started[static 2 * EVD_LIMIT_SUMMARY_FORMS]) {
     struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved,
+                                       .is_linked = entry->is_linked,
                                        .included_by.items = included,
                                        .voted_under.items = started,
                                        .added_at = entry->added_at};

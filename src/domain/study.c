@@ -59,6 +59,7 @@ bool evd_study_is_touched(const struct evd_study *study) {
     bool was_only_filled = study->base.version == 1 + study->fill_writes + study->maintenance_sequence;
     bool is_corrected = study->metadata_seq > study->fill_writes && !was_only_filled;
     return is_corrected || study->event_count > 0 || study->aliases.count > 0 || study->file_count > 0 ||
+           study->link_changes.count + study->linked_reports.count > 0 ||
            study->external_decisions.count + study->external_values.count > 0 ||
            (study->summary != NULL && study->summary->profiles.count > 0);
 }

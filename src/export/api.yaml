@@ -1,6 +1,6 @@
 queries:
   asOf: |
-    Export the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+    Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
@@ -263,6 +263,7 @@ types:
       notRetrieved: Their full text was not retrieved.
       retracted: Their gold was retracted.
       split: Their gold drew on a study that was split off.
+      linked: They are linked to a main report. Absent if there are none.
   export_manifest:
     description: The export manifest.
     members: {gold: For a gold export., dormantSessions: "Completed sessions that are left out because their study is in no stage of the form.", studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}

@@ -33,6 +33,7 @@ static int64_t *reason_to_omit(struct evd_call *call, const struct evd_workflow 
     case EVD_POSITION_SET_ASIDE: /* for the form, a study without a vote is waiting */
     case EVD_POSITION_WAITING: return &counts->waiting;
     case EVD_POSITION_NOT_RETRIEVED: return &counts->not_retrieved;
+    case EVD_POSITION_LINKED: return &counts->linked;
     case EVD_POSITION_NOT_OPENED:
     case EVD_POSITION_OPEN: break;
     }

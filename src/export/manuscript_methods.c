@@ -264,7 +264,7 @@ static void add_record(struct evd_call *call, struct evd_methods_draft *draft, c
     }
     case STEPS: {
         const struct evd_external_step *step = page->records[at];
-        if (item->is_counted) evd_flow_add_step(draft->tally, step);
+        if (item->is_counted) evd_flow_add_step(draft->tally, step, step->at);
         draft->after[0] = time_value(step->at);
         break;
     }

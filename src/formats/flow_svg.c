@@ -186,7 +186,8 @@ void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out) {
     struct diagram diagram = {
         .counts = counts,
         .out = out,
-        .has_previous = counts[EVD_FLOW_PREVIOUS_STUDIES].n + counts[EVD_FLOW_PREVIOUS_REPORTS].n > 0,
+        .has_previous = !evd_uuid_is_nil(flow->previous) ||
+                        counts[EVD_FLOW_PREVIOUS_STUDIES].n + counts[EVD_FLOW_PREVIOUS_REPORTS].n > 0,
         .has_other = counts[EVD_FLOW_WEBSITES].n + counts[EVD_FLOW_ORGANISATIONS].n + counts[EVD_FLOW_CITATIONS].n > 0};
     fill(&diagram);
     lay_out(&diagram);

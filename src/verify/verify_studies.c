@@ -5,6 +5,8 @@
 #include "evidenced/domain/study_identity.h"
 #include "evidenced/domain/study_match.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/link.h"
 #include "verify/verify.h"
 
 enum { IDENTIFIERS = 4, MOST_MEMBERS = 10000 }; /* of a page; one study's whatever they are */
@@ -37,6 +39,7 @@ struct study_parts {
     const struct evd_citation *citation;
     const struct evd_citation_backfill *backfill;
     const struct evd_form_session **members; /* of all forms, in the summary's order */
+    bool has_broken_link;
 };
 
 static size_t members_of(const struct evd_study *study) {
@@ -68,6 +71,18 @@ static void want_members(struct evd_call *call, const struct evd_study *study, s
     }
 }
 
+/* A link is checked from both ends. */
+static bool has_broken_link(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_study_reports reports = evd_study_reports_read(call, study);
+    if (evd_link_exists(study))
+        return study->linked_reports.count > 0 || !evd_study_is_there(reports.items[0]) ||
+               !evd_uuids_contain(reports.items[0]->linked_reports, study->base.id);
+    for (size_t i = 1; i < reports.count; i++)
+        if (!evd_study_is_there(reports.items[i]) || !evd_uuid_equal(evd_link_main(reports.items[i]), study->base.id))
+            return true;
+    return reports.count != 1 + study->linked_reports.count;
+}
+
 static void studies_read(struct evd_call *call, struct evd_verification *verification) {
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
     struct study_parts *found = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct study_parts, page->count);
@@ -82,6 +97,7 @@ static void studies_read(struct evd_call *call, struct evd_verification *verific
         }
         EVD_WANT(call, CITATION, study->base.id, &found[i].citation);
         EVD_WANT(call, CITATION_BACKFILL, call->ids.project, &found[i].backfill);
+        found[i].has_broken_link = has_broken_link(call, study);
         want_identities(call, study, &found[i]);
         want_members(call, study, &found[i]);
     }
@@ -119,6 +135,9 @@ static void studies_judge(struct evd_call *call, struct evd_verification *verifi
             (void)evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION, study->base.id, found[i].citation);
         judge_identities(call, study, &found[i]);
         judge_members(call, study, &found[i]);
+        if (found[i].has_broken_link)
+            evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_STUDY, study->base.id,
+                            EVD_TEXT("linked reports that refer to each other"), EVD_TEXT("a mismatch"));
         if (study->lock_token.size_bytes > 0 && !evd_lock_token_parse(study->lock_token, &(struct evd_lock_token){0}))
             evd_verify_note(call, EVD_CHECK_STAMP, EVD_IN_STUDY, study->base.id, EVD_TEXT("a lock token"),
                             study->lock_token);

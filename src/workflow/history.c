@@ -1,5 +1,6 @@
 #include "evidenced/workflow/history.h"
 
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/session.h"
 #include "evidenced/domain/study.h"
@@ -134,6 +135,7 @@ struct evd_position_facts evd_position_facts_at(struct evd_call *call, const str
         return (struct evd_position_facts){.is_gone = true};
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_position_facts facts = {.is_not_retrieved = is_not_retrieved_at(call, study, stamp),
+                                       .is_linked = !evd_uuid_is_nil(evd_link_main_at(study, stamp)),
                                        .added_at = study->added_at};
     for (size_t i = 0; i < summary->profiles.count; i++) {
         evd_uuid profile = summary->profiles.items[i].profile;

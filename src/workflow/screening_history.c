@@ -134,6 +134,8 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_study *past = evd_arena_copy(arena, study, sizeof *study);
     if (study->event_count > 0) restore_lifecycle(call, past, stamp);
+    while (past->link_changes.count > 0 && past->link_changes.items[past->link_changes.count - 1].stamp > stamp)
+        past->link_changes.count--;
     past->summary = EVD_NEW(arena, struct evd_canonical_summary);
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_profile_summary *now = &summary->profiles.items[i];

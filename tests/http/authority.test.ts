@@ -106,6 +106,8 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
+  [['admin'], ['linkReport', 'unlinkReport', 'listLinkSuggestions']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listStudyReports']],
   [['admin', 'reviewer'], ['uploadFile', 'deleteFile']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listFiles', 'getFile', 'getFileStorage', 'matchFiles', 'listMissingFullTexts', 'exportMissingFullTexts']],
   [['admin'], ['listAuditLog', 'reopenProject', 'setEnrolment']],

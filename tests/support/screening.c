@@ -23,6 +23,7 @@ char *screening_body(const struct evd_command *command) {
     if (command == &evd_command_decide) return json_of("{" VOTE "}");
     if (command == &evd_command_adjudicate) return json_of("{" VOTE ",'inputs':[]}");
     if (command == &evd_command_withdraw_vote) return json_of("{'baseDecision':" SOME_ID "}");
+    if (command->request == evd_command_link_report.request) return json_of("{'mainReportId':" SOME_ID "}");
     if (command == &evd_command_set_retrieval) return json_of("{'status':'sought'}");
     if (command == &evd_command_complete_and_decide) return json_of(COMPLETE_AND_DECIDE, SOME_ID);
     if (command == &evd_command_duplicate_unit) return json_of(DUPLICATE, SOME_ID, SOME_ID);
@@ -147,6 +148,8 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
     step(&run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'A'},{'title':'B'}]}"));
     evd_uuid best =
         imports_id(&(struct reply){.body = json_array_get(json_object_get(run.last.body, "rows"), 1)}, "studyId");
+    evd_uuid first =
+        imports_id(&(struct reply){.body = json_array_get(json_object_get(run.last.body, "rows"), 0)}, "studyId");
     run.ids.profile =
         imports_id(step(&run, &evd_command_create_profile, 0, 0, json_of("{'name':'P'," DEFINITION "}")), "id");
     step(&run, &evd_command_publish_profile, 0, 0, json_of("{'baseVersion':1}"));
@@ -154,6 +157,12 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
          json_of("{'name':'S','order':'priority','profileId':%s}", quote(run.ids.profile).text));
     run.ids.stage = imports_id(&run.last, "id");
     store_ranking(&run, best);
+    run.ids.study = first;
+    step(&run, &evd_command_link_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
+    step(&run, &evd_command_list_study_reports, 0, 7, NULL);
+    step(&run, &evd_command_list_link_suggestions, 0, 6, NULL);
+    step(&run, &evd_command_unlink_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
+    run.ids.study = evd_uuid_nil();
     step(&run, &evd_command_get_ranking, 0, 7, NULL);
     step(&run, &evd_command_close_screening, 0, 17, json_of("{'baseVersion':1,'force':true}"));
     operations_finish(house);

@@ -21,6 +21,7 @@ import { QueriesPage } from './leading/queries';
 import { RaiseQueryPage } from './leading/raise-query';
 import { RequestChangePage } from './leading/request-change';
 import { RetrievalPage } from './leading/retrieval';
+import { LinkSuggestionsPage } from './links/suggestions-page';
 import { StagePage } from './leading/stage-page';
 import { StoppingPage } from './ranking/stopping-page';
 import { ComparePage } from './reconcile/compare';
@@ -77,6 +78,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'reconcile/:stage/:study', page: ComparePage, parent: 'conflicts' },
       { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
       { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
+      { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ['admin'] },
       { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
     ],

@@ -66,15 +66,23 @@ bool evd_flow_counts_import(const struct evd_operation *import);
 struct evd_flow_tally;
 
 struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena);
+/** Makes the flow an update of a frozen report, which has these packed entries. Borrows the report. */
+void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report, struct evd_text entries);
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source);
 void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation);
 void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *study, struct evd_flow_result result);
 void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation);
-void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_step *step);
+/** begun_ms: when the step was first recorded, before any corrections. */
+void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_step *step, int64_t begun_ms);
 
 /** The flow and its packed entries, in the tally's arena. Call it once. */
 struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
                                  struct evd_text *ret_entries);
+
+/** The last millisecond that a frozen report counts. */
+static inline int64_t evd_flow_report_end_ms(const struct evd_flow_report *report) {
+    return report->flow->as_of != 0 ? report->flow->as_of : evd_stamp_ms(report->base.stamp);
+}
 
 struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label);
 

@@ -20,6 +20,7 @@ enum evd_position {
     EVD_POSITION_WAITING,       /* a profile on the chain is pending or in conflict */
     EVD_POSITION_NOT_RETRIEVED, /* marked so, where an inclusion is required */
     EVD_POSITION_SET_ASIDE,     /* screening is closed, and the study was there but never had a vote */
+    EVD_POSITION_LINKED,        /* for a form only: its main report is extracted instead */
     EVD_POSITION_NOT_OPENED,    /* the stage uses batches, and no batch or grant names the study */
     EVD_POSITION_OPEN
 };
@@ -33,7 +34,7 @@ enum { EVD_POSITIONS = EVD_POSITION_OPEN + 1 };
  * workflow, the functions that take facts read only each stage's `settings` and `pool` (NULL: no batches).
  */
 struct evd_position_facts {
-    bool is_gone, is_not_retrieved;
+    bool is_gone, is_not_retrieved, is_linked;
     struct evd_uuids included_by, excluded_by; /* profiles, by final result */
     struct evd_uuids opened_in;                /* stages, by batch or grant */
     struct evd_uuids voted_under;              /* profiles; also if the votes were withdrawn or count no longer */
@@ -75,7 +76,7 @@ static inline bool evd_position_counts(enum evd_position position) {
     return position >= EVD_POSITION_NOT_OPENED;
 }
 
-/** `gone`, `excluded`, `waiting`, `notRetrieved`, `setAside`, `notOpened` or `open`. */
+/** `gone`, `excluded`, `waiting`, `notRetrieved`, `setAside`, `linked`, `notOpened` or `open`. */
 const char *evd_position_name(enum evd_position position);
 
 /**

@@ -102,7 +102,7 @@ types:
     members:
       at: When it happened.
       inPool: Whether the study was in the pool afterwards.
-      cause: "`added`, `stageCreated`, `settings`, `screening`, `batchOpened`, `granted`, `notInBatch`, or the kind of a lifecycle event."
+      cause: "`added`, `stageCreated`, `settings`, `screening`, `batchOpened`, `granted`, `notInBatch`, `linked`, `unlinked`, or the kind of a lifecycle event."
       sourceId: The import, the decision, the grantee, or the other study of a merge or split.
   claim_view:
     description: "A reviewer's temporary hold on a slot of a study."

@@ -25,6 +25,7 @@ operations:
     tag: Files
     summary: List a study's files
     description: All of them, with those of the studies merged into it. Reports come first, then supplements.
+    query: {linked: "Add the files of the study's other reports, with the main report's first."}
     response: {items: [{id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57, studyId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, name: Doe 2019.pdf, kind: report, mediaType: application/pdf, sizeBytes: 482113, sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08, canDelete: false}]}
   GetFile:
     tag: Files

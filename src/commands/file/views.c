@@ -3,29 +3,44 @@
 #include "evidenced/domain/file.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/workflow/file.h"
+#include "evidenced/workflow/link.h"
+
+static const struct evd_parameter linked_parameter = {.name = "linked", .kind = EVD_PARAMETER_FLAG};
 
 struct listing {
     const struct evd_study *study;
-    struct {
+    struct owner {
+        const struct evd_study *report;
         const struct evd_study_file *const *files;
         size_t count;
-    } owners[1 + EVD_LIMIT_STUDY_ALIASES]; /* the study, then its aliases */
-    size_t count;
+    } * owners; /* each report, then its aliases */
+    size_t owner_count, count;
 };
+
+static void read_owners(struct evd_call *call, struct listing *state, const struct evd_study *report) {
+    for (size_t i = 0; i <= report->aliases.count; i++) {
+        const struct evd_value id = {.kind = EVD_VALUE_UUID,
+                                     .uuid = i == 0 ? report->base.id : report->aliases.items[i - 1]};
+        const struct evd_scan scan = {
+            .index = EVD_INDEX_files_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_STUDY_FILES};
+        struct owner *owner = &state->owners[state->owner_count++];
+        owner->report = report;
+        evd_reader_scan(call, &scan, &owner->files, &owner->count);
+        state->count += owner->count;
+    }
+}
 
 static void list_read(struct evd_call *call) {
     struct listing *state = EVD_CALL_STATE(call, listing);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     evd_reader_fetch(call);
     if (!evd_study_exists(state->study)) state->study = NULL;
-    for (size_t i = 0; state->study != NULL && i <= state->study->aliases.count; i++) {
-        const struct evd_value id = {.kind = EVD_VALUE_UUID,
-                                     .uuid = i == 0 ? call->ids.study : state->study->aliases.items[i - 1]};
-        const struct evd_scan scan = {
-            .index = EVD_INDEX_files_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_STUDY_FILES};
-        evd_reader_scan(call, &scan, &state->owners[i].files, &state->owners[i].count);
-        state->count += state->owners[i].count;
-    }
+    if (state->study == NULL) return;
+    struct evd_study_reports reports = {.items = {state->study}, .count = 1};
+    if (evd_call_argument(call, &linked_parameter).number > 0) reports = evd_study_reports_read(call, state->study);
+    state->owners = EVD_NEW_ARRAY(evd_call_arena(call), struct owner, reports.count * (1 + EVD_LIMIT_STUDY_ALIASES));
+    for (size_t i = 0; i < reports.count; i++)
+        read_owners(call, state, reports.items[i]);
 }
 
 static struct evd_file_view view_of(const struct evd_call *call, const struct evd_study *study,
@@ -47,10 +62,11 @@ static struct evd_file_view view_of(const struct evd_call *call, const struct ev
 
 static void add_files(const struct evd_call *call, bool reports, struct evd_file_list *list) {
     const struct listing *state = call->state;
-    for (size_t i = 0; i <= state->study->aliases.count; i++)
+    for (size_t i = 0; i < state->owner_count; i++)
         for (size_t at = 0; at < state->owners[i].count; at++)
             if ((state->owners[i].files[at]->kind.value == EVD_FILE_REPORT) == reports)
-                list->items.items[list->items.count++] = view_of(call, state->study, state->owners[i].files[at]);
+                list->items.items[list->items.count++] =
+                    view_of(call, state->owners[i].report, state->owners[i].files[at]);
 }
 
 static void list_derive(struct evd_call *call) {
@@ -65,6 +81,7 @@ static void list_derive(struct evd_call *call) {
 const struct evd_command evd_command_list_files = {
     EVD_VIEW("ListFiles", "/v1/projects/{project}/studies/{study}/files", EVD_CAN_READ),
     .answer = &evd_type_file_list,
+    .query = EVD_QUERY(&linked_parameter),
     .read = list_read,
     .refuse = evd_view_refuse_missing,
     .derive = list_derive,

@@ -1,6 +1,7 @@
 #include "commands/merge/transition.h"
 
 #include "evidenced/domain/draft.h"
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study_fields.h"
@@ -115,6 +116,8 @@ static struct evd_outcome refuse_state(struct evd_call *call, int kind, const st
     if (evd_study_is_merged(study)) return REFUSED("This study is merged into another. Split it first.");
     if (kind == EVD_STUDY_RESTORED) return study->removed != NULL ? evd_ok() : REFUSED("This study is not removed.");
     if (study->removed != NULL) return REFUSED("This study has been removed.");
+    if (evd_link_exists(study) || study->linked_reports.count > 0)
+        return REFUSED("This record is linked to other reports of its study. Unlink them first.");
     if (kind == EVD_STUDY_MERGED) return refuse_primary(call, study, primary);
     /* An adoption visits only the studies in the review. */
     return evd_study_has_external_data(study) ? REFUSED("This study has external data. Adopt its stage first.")

@@ -4,6 +4,7 @@ tags:
 queries:
   screening: The profile that screens titles and abstracts. The default is the one whose stages require no other.
   eligibility: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+  previous: A frozen report that is the previous version of the review. The flow then counts only the later searches.
   report: A frozen report to read instead of the current flow.
   sourceType: The kind of source, for the PRISMA flow. The default is `database`; an `update` is not counted as a search.
 
@@ -110,10 +111,12 @@ types:
   flow:
     description: A PRISMA 2020 flow.
     members:
-      complete: No record awaits a decision, no import is running, and the numbers entered as steps fit the counted ones.
-      warnings: Entered numbers that cannot be right, and files that are counted twice. Absent if there are none.
+      complete: No record awaits a decision, no import is running, the numbers entered as steps fit the counted ones, and each included study has an included main report.
+      warnings: Entered numbers that cannot be right, files that are counted twice, links that need attention, and changes to the previous version. Absent if there are none.
       profiles: The profiles that a study must pass, in order.
       counts: Every count, including those that are zero.
+      previousReportId: The frozen report that this flow updates.
+      asOf: The earlier time that the flow shows.
       studiesDigest: SHA-256 of the lists of studies behind the counts.
   flow_count:
     description: One number of the flow.

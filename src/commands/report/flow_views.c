@@ -15,10 +15,12 @@ static bool is_given(const struct evd_call *call, const struct evd_parameter *pa
 
 static struct evd_outcome flow_parse(struct evd_call *call) {
     if (is_given(call, &report_parameter) &&
-        (is_given(call, &evd_parameter_screening) || is_given(call, &evd_parameter_eligibility)))
-        return (struct evd_outcome){.code = EVD_MALFORMED,
-                                    .detail = EVD_TEXT("A frozen report keeps the profiles it was frozen with."),
-                                    .members = EVD_TEXT("\"parameter\":\"report\"")};
+        (is_given(call, &evd_parameter_screening) || is_given(call, &evd_parameter_eligibility) ||
+         is_given(call, &evd_parameter_previous) || is_given(call, &evd_parameter_flow_as_of)))
+        return (struct evd_outcome){
+            .code = EVD_MALFORMED,
+            .detail = EVD_TEXT("A frozen report keeps the profiles, time and previous version it was frozen with."),
+            .members = EVD_TEXT("\"parameter\":\"report\"")};
     return evd_ok();
 }
 
@@ -73,8 +75,8 @@ static void csv_derive(struct evd_call *call) {
 
 #define FLOW_VIEW(name, extension)                                                                                     \
     EVD_VIEW(name, EVD_FLOW_PATH extension, EVD_CAN_EXPORT),                                                           \
-        .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &report_parameter), .parse = flow_parse, .read = flow_read,            \
-        .refuse = evd_flow_refuse
+        .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS, &report_parameter), .parse = flow_parse,    \
+        .read = flow_read, .refuse = evd_flow_refuse
 
 const struct evd_command evd_command_get_flow = {FLOW_VIEW("GetFlow", ""), .answer = &evd_type_flow_view,
                                                  .derive = json_derive};
@@ -147,7 +149,8 @@ static void studies_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_list_flow_studies = {
     EVD_VIEW("ListFlowStudies", EVD_FLOW_PATH "/studies", EVD_CAN_EXPORT),
-    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, EVD_FLOW_PARAMETERS, &report_parameter, &count_parameter, &part_parameter),
+    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS, &report_parameter,
+                       &count_parameter, &part_parameter),
     .answer = &evd_type_flow_study_page,
     .parse = studies_parse,
     .read = studies_read,

@@ -164,7 +164,7 @@ static void freeze_derive(struct evd_call *call) {
 const struct evd_command evd_command_freeze_flow = {
     REPORT_COMMAND("FreezeFlow", EVD_FLOW_PATH "/reports", EVD_CAN_ADMINISTER, freeze_request),
     .scope = EVD_WRITES_DEFINITIONS,
-    .query = EVD_QUERY(EVD_FLOW_PARAMETERS),
+    .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS),
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
     .read = evd_flow_read,
     .refuse = freeze_refuse,

@@ -114,7 +114,7 @@ START_TEST(a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_r
                                (struct evd_flow_result){.key = EVD_FLOW_INCLUDED});
         for (size_t at = 0; at < sizeof kinds / sizeof *kinds; at++)
             evd_flow_add_step(
-                tally, &(struct evd_external_step){.kind = evd_name_of(kinds[at]), .count = cases[i].counts[at]});
+                tally, &(struct evd_external_step){.kind = evd_name_of(kinds[at]), .count = cases[i].counts[at]}, 0);
         const struct evd_flow *flow = evd_flow_finish(tally, &(struct evd_flow_rules){0}, &entries);
         ck_assert_msg(flow->warnings.count == cases[i].warnings && flow->complete == (cases[i].warnings == 0),
                       "case %zu has %zu warnings", i, flow->warnings.count);

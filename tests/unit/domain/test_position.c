@@ -43,7 +43,7 @@ static struct evd_workflow workflow_of(const char *stages, struct evd_arena *are
 /* The expected positions have one character for each stage, then for profile B and form f. */
 static const struct {
     const char *stages, *included, *excluded, *opened;
-    bool is_gone, is_not_retrieved;
+    bool is_gone, is_not_retrieved, is_linked;
     const char *expected;
     bool b_counts;
 } rows[] = {
@@ -72,19 +72,23 @@ static const struct {
     {"--f- A-f-", .excluded = "A", .is_not_retrieved = true, .expected = "oeoo"},
     {"B-f-", .included = "B", .expected = "ooo", .b_counts = true},
     {"-A--", .excluded = "A", .expected = "ooo"},
+    {CHAIN, .included = "AB", .is_linked = true, .expected = "oolol", .b_counts = true},
+    {CHAIN, .included = "A", .is_linked = true, .expected = "oowow"},
+    {"-Bf-", .included = "B", .is_linked = true, .expected = "ool", .b_counts = true},
     {CYCLE, .expected = "wwwww"},
     {CYCLE, .included = "AB", .expected = "ooooo", .b_counts = true},
     {CYCLE, .included = "B", .excluded = "A", .expected = "eeeee"},
 };
 
 START_TEST(the_first_row_that_applies_is_the_position) {
-    static const char letters[] = "gewrno";
+    static const char letters[] = "gewralno";
     struct evd_arena arena;
     evd_arena_init(&arena, 1 << 20);
     for (size_t row = 0; row < sizeof rows / sizeof *rows; row++) {
         struct evd_workflow workflow = workflow_of(rows[row].stages, &arena);
         const struct evd_position_facts facts = {.is_gone = rows[row].is_gone,
                                                  .is_not_retrieved = rows[row].is_not_retrieved,
+                                                 .is_linked = rows[row].is_linked,
                                                  .included_by = ids_of(rows[row].included, &arena),
                                                  .excluded_by = ids_of(rows[row].excluded, &arena),
                                                  .opened_in = ids_of(rows[row].opened, &arena)};

@@ -1,18 +1,29 @@
 // The PRISMA diagram.
 import { useState } from 'preact/hooks';
+import { ok } from '../api';
 import { useProject } from '../context';
 import { Button, Download, Field, Form, textOf } from '../ui/controls';
 import { dateTime } from '../ui/format';
+import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../ui/layout';
+import { FlowScope } from './flow-scope';
 
 export function PrismaPage() {
   const { api, hasRole } = useProject(),
     [report, setReport] = useState<string>();
-  const svg = () => api.file('/prisma.svg', {}, { report });
-  const page = useRead(['prisma', report], () =>
-    Promise.all([api.get('/prisma', {}, { report }), svg().then((file) => file.text())]),
+  const [{ previous, asOf }] = useQueryState();
+  const query = report ? { report } : { previous, asOf };
+  const svg = () => api.file('/prisma.svg', {}, query);
+  const page = useRead(['prisma', query], () =>
+    Promise.all([api.get('/prisma', {}, query), svg().then((file) => file.text())]),
   );
+  async function freeze(name: string) {
+    const request = { path: { project: api.project }, query: { previous, asOf }, body: { name } };
+    const intent = `${api.project} freeze ${previous} ${asOf}`;
+    const sent = await api.client.commands.send('post', '/v1/projects/{project}/prisma/reports', request, { intent });
+    setReport(ok(sent).receipt.id);
+  }
   return (
     <Page
       title="PRISMA"
@@ -22,12 +33,13 @@ export function PrismaPage() {
           <Download name="prisma.svg" load={svg}>
             Download SVG
           </Download>
-          <Download name="prisma.csv" load={() => api.file('/prisma.csv', {}, { report })}>
+          <Download name="prisma.csv" load={() => api.file('/prisma.csv', {}, query)}>
             Download CSV
           </Download>
         </div>
       }
     >
+      {!report && <FlowScope />}
       <Loaded from={page}>
         {([{ flow, report: frozen }, diagram]) => (
           <Card
@@ -80,13 +92,7 @@ export function PrismaPage() {
           )}
         </PagedList>
         {hasRole('admin') && (
-          <Form
-            inline
-            submit="Freeze"
-            onSubmit={async (data) =>
-              setReport((await api.post('/prisma/reports', {}, { name: textOf(data, 'name') })).id)
-            }
-          >
+          <Form inline submit="Freeze" onSubmit={(data) => freeze(textOf(data, 'name'))}>
             <Field label="Name of the report">
               <input name="name" required />
             </Field>

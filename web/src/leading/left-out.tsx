@@ -13,6 +13,7 @@ const CAUSES: Record<keyof Schemas['GoldLeftOut'], string> = {
   notRetrieved: 'without a full text',
   retracted: 'with retracted final answers',
   split: 'split from a duplicate after reconciliation',
+  linked: 'linked to a main report',
 };
 
 const studies = (n: number) => count(n, 'study', 'studies');

@@ -1,0 +1,28 @@
+// Chooses what the PRISMA flow counts: an update of an earlier version, or an earlier day.
+import { useProject } from '../context';
+import { Field } from '../ui/controls';
+import { useQueryState } from '../ui/location';
+import { useRead } from '../ui/query';
+
+export function FlowScope() {
+  const { api } = useProject();
+  const [{ previous, asOf }, change] = useQueryState();
+  const reports = useRead(['frozen reports'], () => api.get('/prisma/reports', {}, { limit: 200 }));
+  return (
+    <div class="row">
+      <Field label="Previous version of the review" hint="Only later searches are counted as new.">
+        <select value={previous ?? ''} onChange={(event) => change({ previous: event.currentTarget.value })}>
+          <option value="">None: count all searches</option>
+          {reports.value?.items.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <Field label="As of an earlier day" hint="The end of that day, in UTC.">
+        <input type="date" value={asOf ?? ''} onChange={(event) => change({ asOf: event.currentTarget.value })} />
+      </Field>
+    </div>
+  );
+}
