@@ -1,19 +1,24 @@
-// Chromium, and the checks that every page has to pass.
+// The browser, and the checks that every page has to pass.
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import axe from 'axe-core';
-import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
+import { chromium, firefox, type Browser, type Locator, type Page } from 'playwright-core';
 
 const DESKTOP = { width: 1280, height: 760 }, PHONE = { width: 375, height: 720 };
-const executablePath = process.env['CHROMIUM'] ?? process.env['PATH']!.split(delimiter).map(directory => join(directory, 'chromium')).find(existsSync);
+const onPath = (...names: string[]) => names.flatMap(name => process.env['PATH']!.split(delimiter).map(directory => join(directory, name))).find(existsSync);
+const isFirefox = process.env['CONSOLE_BROWSER'] === 'firefox';
+const executablePath = isFirefox ? process.env['FIREFOX'] ?? onPath('firefox-esr', 'firefox') : process.env['CHROMIUM'] ?? onPath('chromium');
 
-export const skip = !executablePath && 'needs chromium: sh deploy/bootstrap check';
+export const skip = !executablePath && (isFirefox ? 'needs firefox: sh deploy/bootstrap check-full' : 'needs chromium: sh deploy/bootstrap check');
 export const MARKUP = '<u>x</u>';
 /** Uncaught exceptions, policy violations, overflow and accessibility findings. */
 export const faults: string[] = [];
 
-export const launch = () => chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
+/** The channel drives an unpatched Firefox, over WebDriver BiDi. */
+export const launch = () => isFirefox
+  ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox' })
+  : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
 
 /** A tab in a browser profile of its own. */
 export async function newProfile(browser: Browser): Promise<Page> {
@@ -62,4 +67,15 @@ export async function audit(page: Page, name: string): Promise<void> {
     const directory = process.env['SCREENSHOTS'];
     if (directory) await page.screenshot({ path: join(directory, `${name}-${size.width}.png`), fullPage: true, caret: 'initial' });
   }
+}
+
+/** Saves a picture for the guide if PICTURES names a directory. */
+export async function picture(page: Page, name: string, height = 680): Promise<void> {
+  const directory = process.env['PICTURES'];
+  if (!directory) return;
+  await page.setViewportSize({ width: 1120, height });
+  await page.evaluate('scrollTo(0, 0)');
+  await page.mouse.move(0, 0);
+  await page.screenshot({ path: join(directory, `${name}.png`), caret: 'initial' });
+  await page.setViewportSize(DESKTOP);
 }

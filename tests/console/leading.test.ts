@@ -1,13 +1,8 @@
-// What a review lead does besides reviewing. The longer stories are in full/.
+// The rules behind a review lead's pages. Their stories are in full/.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { rayyanNames } from '../../web/src/leading/file-options.js';
 import { remedyOf } from '../../web/src/leading/refusals.js';
-import { taskPath } from '../http/support/gold.js';
-import { Review } from '../http/support/review.js';
-import { body } from '../http/support/screening.js';
-import { audit, click, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
 
 test('a refusal leads to the first page that the user may open', () => {
   const pathFor = (refusal: Parameters<typeof remedyOf>[0], role: string) => remedyOf(refusal, (...roles) => roles.some(one => one === role))?.path;
@@ -19,53 +14,4 @@ test('a refusal leads to the first page that the user may open', () => {
 
 test('the reviewers of a Rayyan export are found in RIS and CSV', () => {
   assert.deepEqual(rayyanNames('RAYYAN-INCLUSION: {"Ada"=>"Included", "Ben B"=>"Maybe"}\nRAYYAN-INCLUSION: {""Ada""=>""Excluded""}'), ['Ada', 'Ben B']);
-});
-
-story('a lead runs an extraction: what an export leaves out, an assignment, a query and a late correction', async () => {
-  const review = await Review.create(daemon), { admin } = review, ben = await review.member('reviewer');
-  await review.addForm({ target: 1 }, [{ id: 'size', label: 'Participants', kind: 'integer' }]);
-  await review.addStudies([{ title: 'Naps' }, { title: 'Shifts' }]);
-  await body(ben.post(`${review.session()}/complete`, review.body({ size: 40 })));
-  const page = await open(admin, `/projects/${review.project}/exports`);
-  await sees(page, '1 study awaiting comparison or approval');
-  await sees(page, '1 study not fully extracted yet');
-  await audit(page, 'leading-exports');
-  await click(page, 'Compare or approve them');
-  await click(page, 'Assign');
-  await click(page, 'Assign it');
-  await sees(page, 'Assigned to');
-  await click(page, 'Release');
-  await page.getByText('Assigned to').waitFor({ state: 'detached' });
-  await click(page, 'Approve all');
-  await sees(page, 'Accepted 1 study');
-
-  const bens = await open(ben, `/projects/${review.project}/queries/${review.stage}/${review.studies[0]}`);
-  await click(bens, 'Query');
-  await bens.getByLabel('What seems wrong?').fill('Table 1 says 41');
-  await click(bens, 'Send the query');
-  await sees(bens, '“Table 1 says 41”');
-  await visit(page, 'Inbox');
-  await click(page, 'Queries');
-  await click(page, 'Answer');
-  await page.getByLabel('Your reply').fill('One withdrew');
-  await sees(page, 'Participants: 40');
-  await audit(page, 'leading-queries');
-  await click(page, 'The answer stands');
-  await sees(page, 'Reply: One withdrew');
-  assert.equal((await body(admin.get(`${taskPath(review)}/gold`))).state, 'current');
-
-  await body(admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  await bens.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
-  await bens.getByRole('textbox', { name: 'Participants' }).fill('41');
-  await sees(bens, 'Draft saved');
-  await click(bens, 'Complete');
-  await click(bens, 'Request a change');
-  await sees(bens, 'Participants: 41');
-  await bens.getByLabel('Why is it needed?').fill('An erratum');
-  await click(bens, 'Send the request');
-  await sees(bens, '“An erratum”');
-  await click(page, 'Change requests');
-  await click(page, 'Approve');
-  await sees(page, /^Approved$/);
-  assert.equal((await body(ben.get(review.session()))).answers[0].value, 41);
 });

@@ -46,7 +46,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await click(page, 'Go to the conflicts');
   await sees(page, 'Record our consensus');
   await click(page, 'Agreement');
-  await sees(page, '66.7%');
+  await sees(page, '66.67%');
   await sees(page.getByRole('table'), '0.40');
   await audit(page, 'leading-agreement');
 

@@ -1,10 +1,14 @@
 // Creates an unpublished form, and opens it in the builder.
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { readTeamSize } from '../leading/stage-team';
+import { TEAM_SIZES } from '../leading/team-size';
 import { TEMPLATES } from '../templates';
 import { Choice, Field, Form, textOf } from '../ui/controls';
 import { Dialog } from '../ui/dialog';
 import { useNavigate } from '../ui/hooks';
+import { Loaded } from '../ui/layout';
+import { useRead } from '../ui/query';
 import { PLACEHOLDER } from './form-draft';
 import { fileError, readQuestions } from './problems';
 
@@ -15,15 +19,22 @@ const STARTS = [
 ];
 
 export function NewForm() {
-  const { api, link } = useProject();
+  const { api, link, stages } = useProject();
   const navigate = useNavigate();
   const [isOpen, setIsOpen] = useState(false);
   const [start, setStart] = useState(STARTS[0]!);
+  // A new form follows the review's team size, or one or two people could never settle it.
+  const last = stages.at(-1);
+  const team = useRead(
+    ['new form team', last?.id],
+    async () => TEAM_SIZES[(last && (await readTeamSize(api, last))) ?? 'team'],
+  );
 
   async function create(data: FormData) {
     const file = data.get('file') as File | null;
     const questions = start.questions ?? (await readQuestions(file!));
-    const request = { name: textOf(data, 'name'), capacity: { target: Number(data.get('reviewers')) }, questions };
+    const capacity = { target: Number(data.get('reviewers')) };
+    const request = { name: textOf(data, 'name'), capacity, consensus: team.value?.consensus, questions };
     const { id } = await api.post('/forms', {}, request).catch((error: unknown) => {
       throw fileError(file?.name ?? start.name, error, questions);
     });
@@ -41,9 +52,21 @@ export function NewForm() {
             <Field label="Name of the form">
               <input name="name" required maxLength={100} />
             </Field>
-            <Field label="Reviewers for each study" hint="With two or more, their answers are compared afterwards.">
-              <input class="short" name="reviewers" type="number" min={1} max={100} defaultValue="2" required />
-            </Field>
+            <Loaded from={team}>
+              {({ reviewers }) => (
+                <Field label="Reviewers for each study" hint="With two or more, their answers are compared afterwards.">
+                  <input
+                    class="short"
+                    name="reviewers"
+                    type="number"
+                    min={1}
+                    max={100}
+                    defaultValue={reviewers}
+                    required
+                  />
+                </Field>
+              )}
+            </Loaded>
             <fieldset class="stack tight">
               <legend>Start from</legend>
               {STARTS.map((one) => (

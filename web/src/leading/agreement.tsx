@@ -6,7 +6,8 @@ import { useRead } from '../ui/query';
 import { nameOf, useMembers } from './members';
 
 const kappa = (value: string | null) => (value === null ? 'Undefined' : Number(value).toFixed(2));
-const percent = (value: string | null) => (value === null ? 'Undefined' : `${Number(value).toFixed(1)}%`);
+// The server has rounded it to two places. Rounding again would show 28 of 29 as 96.5%.
+const percent = (value: string | null) => (value === null ? 'Undefined' : `${Number(value)}%`);
 const NONE = <Empty>No study has been reviewed by two people yet.</Empty>;
 
 function votes({ cells }: Schemas['PairAgreement'], first: string, second: string): number {

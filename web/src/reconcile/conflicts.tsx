@@ -129,14 +129,14 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
         {({ record, profile, state }) => (
           <div class="columns reading">
             <div class="stack">
-              <StudyText study={record} />
-              <ScreeningFullText study={record} profile={profile.id} />
-              <MergedOutcomes study={study} profile={profile.id} />
               <div class="columns">
                 {state.votes?.map((vote, index) => (
                   <Vote vote={vote} label={candidateLabel(index)} profile={profile} />
                 ))}
               </div>
+              <MergedOutcomes study={study} profile={profile.id} />
+              <StudyText study={record} />
+              <ScreeningFullText study={record} profile={profile.id} />
             </div>
             <div class="stack">
               {adjudication?.overruleReason && <Note>Overruled earlier: {adjudication.overruleReason}</Note>}

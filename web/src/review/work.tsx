@@ -1,4 +1,5 @@
 import type { Schemas } from '@evidenced/client';
+import { useEffect } from 'preact/hooks';
 import { useProject } from '../context';
 import { titleOf } from '../ui/format';
 import { useRead } from '../ui/query';
@@ -10,7 +11,7 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
   const progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', { stage: stage.id }));
   const own = progress.value?.ownScreening;
   const start = !archived && hasRole('reviewer') && stage.source !== 'external' && (
-    <a class={`button ${progress.value?.studies ? 'primary' : ''}`} href={link('next', stage.id)}>
+    <a class={`button ${(own ? own.left : progress.value?.studies) ? 'primary' : ''}`} href={link('next', stage.id)}>
       {stage.profileId ? 'Screen studies' : 'Extract data'}
     </a>
   );
@@ -38,7 +39,9 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
 }
 
 export function WorkPage() {
-  const { api, stages, link, hasRole } = useProject();
+  const { api, stages, link, hasRole, refresh } = useProject();
+  // A colleague may have added or deleted a stage since the project was opened.
+  useEffect(() => void refresh(), []);
   const first = useRead(['first study'], () => api.get('/studies', {}, { limit: 1 }));
   return (
     <Page title="My work" lead="Where the review stands, and what is waiting for you.">

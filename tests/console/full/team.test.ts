@@ -1,10 +1,10 @@
-// A whole review through the console alone. Ada administers and reconciles; Ben and Cleo review.
+// A team of three at an identity provider, on a bad day. Ada administers and reconciles; Ben and Cleo review.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { Daemon } from '../http/support/daemon.js';
-import { attach, audit, card, click, download, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
-import { TestProvider } from './provider.js';
+import { Daemon } from '../../http/support/daemon.js';
+import { attach, audit, card, click, download, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from '../browser.js';
+import { TestProvider } from '../provider.js';
 
 const TRIAL = `Nurse-led education for adults with asthma ${MARKUP}`;
 const POPULATION = `Adults in primary care, typed during the outage ${MARKUP}`;

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
-import { Daemon } from '../http/support/daemon.js';
-import { taskPath } from '../http/support/gold.js';
-import { Review } from '../http/support/review.js';
-import { body } from '../http/support/screening.js';
-import { click, launch, newProfile, sees, skip, visit } from './browser.js';
+import { Daemon } from '../../http/support/daemon.js';
+import { taskPath } from '../../http/support/gold.js';
+import { Review } from '../../http/support/review.js';
+import { body } from '../../http/support/screening.js';
+import { click, launch, newProfile, sees, skip, visit } from '../browser.js';
 
 test('an administrator who extracted allows consensus, separates instances, publishes and retracts', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();

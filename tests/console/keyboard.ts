@@ -1,0 +1,29 @@
+// Using a page without a pointer.
+import assert from 'node:assert/strict';
+import type { Locator, Page } from 'playwright-core';
+
+const MOST_PRESSES = 60;
+
+/** Presses Tab or Shift+Tab until `control` has the focus. */
+export async function tabTo(control: Locator): Promise<void> {
+  await control.page().bringToFront(); // Firefox lets keys press a button only in the active window
+  for (let presses = 0; presses < MOST_PRESSES; presses++) {
+    const key = await control.evaluate(target => target === document.activeElement ? undefined
+      : target.compareDocumentPosition(document.activeElement!) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab');
+    if (!key) return;
+    await control.page().keyboard.press(key);
+  }
+  assert.fail(`the Tab key does not reach ${control}`);
+}
+
+/** Activates a button or a link. */
+export async function press(scope: Page | Locator, name: string): Promise<void> {
+  const control = scope.getByRole('button', { name, exact: true }).or(scope.getByRole('link', { name, exact: true })).first();
+  await tabTo(control);
+  await control.page().keyboard.press('Enter');
+}
+
+export async function typeInto(control: Locator, text: string): Promise<void> {
+  await tabTo(control);
+  await control.page().keyboard.type(text);
+}

@@ -1,0 +1,316 @@
+// The main story. It follows docs/guide from the search files to the export, in the browser alone, and takes the guide's pictures.
+import assert from 'node:assert/strict';
+import { after, before, test, type TestContext } from 'node:test';
+import type { Browser, Page } from 'playwright-core';
+import { Daemon } from '../http/support/daemon.js';
+import { ctl } from '../http/support/integrity.js';
+import { attach, audit, card, click, download, faults, launch, newProfile, picture, question, sees, skip, textbox, visit } from './browser.js';
+import { press, tabTo, typeInto } from './keyboard.js';
+import { searches } from './searches.js';
+
+const { included, disputed, studies, records } = searches;
+const ABSTRACTS = 'Title and abstract', FULL_TEXTS = 'Full text', FORM = 'Study results';
+/** What the papers of the two included studies say. */
+const PAPERS = [
+  { participants: '648', arms: { Education: '19,4', 'Usual care': '17.1' }, country: 'Norway' },
+  { participants: '582', arms: { Review: '21.5' }, country: 'Chile' },
+];
+
+let browser: Browser;
+/** Audits a page. The second story sees the same pages, and skips this. */
+let look: (page: Page, name: string, pictureHeight?: number) => Promise<void>;
+
+before(async () => { if (!skip) browser = await launch(); });
+after(() => browser?.close());
+
+const shownTitle = (page: Page) => page.locator('article h2').innerText();
+const paperOf = (title: string) => PAPERS[included.findIndex(start => title.startsWith(start))];
+const row = (page: Page, hasText: string) => page.getByRole('listitem').filter({ hasText });
+
+/** The first sign-in link is the one that the installation prints. */
+async function startReview(t: TestContext, teamSize: string): Promise<Page> {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' });
+  t.after(() => daemon.done());
+  const page = await newProfile(browser);
+  await page.goto(ctl(['sign-in-link', '--control', daemon.control]).trim());
+  await click(page, 'Sign in');
+  await click(page, 'New project');
+  await page.getByLabel('Title of the review').fill(searches.title);
+  await page.getByLabel('Eligibility criteria').fill(searches.criteria);
+  await page.getByLabel(teamSize).check();
+  await page.getByLabel('Your name').fill('Ada');
+  await look(page, 'new-project', 830);
+  await click(page, 'Create project');
+  await sees(page, 'To get started');
+  return page;
+}
+
+async function invite(lead: Page): Promise<Page> {
+  await click(lead, 'invite your team');
+  await click(lead, 'Create a link');
+  const page = await newProfile(browser);
+  await page.goto(await lead.getByLabel('Invitation link').inputValue());
+  await look(lead, 'team');
+  await page.getByLabel('Your name').fill('Ben');
+  await click(page, 'Join the project');
+  await sees(page, 'Screen studies');
+  return page;
+}
+
+async function importSearches(page: Page) {
+  for (const [index, { source, name, text, records, present }] of searches.files.entries()) {
+    await visit(page, 'My work');
+    await card(page, ABSTRACTS).waitFor();
+    await visit(page, 'Import');
+    await attach(page, name, text);
+    await page.getByLabel('Source name').fill(source);
+    await click(page, 'Check the file');
+    await sees(page, `Records${records}New studies${records - present}Already present${present}Unusable0`);
+    if (index === searches.files.length - 1) await look(page, 'import', 760);
+    await click(page, `Import ${records} records`);
+    await card(page, 'Finished').waitFor();
+  }
+  await visit(page, 'Duplicates');
+  await click(page, 'Find duplicates');
+  await sees(page, /Merged 0/);
+  if (searches.hasDoubtfulPair) {
+    await sees(page, 'Record A');
+    await look(page, 'duplicates', 760);
+    await click(page, 'Merge, keep A');
+  }
+  await sees(page, 'No pairs are waiting');
+}
+
+/** By keyboard alone. `keysFor` gives the vote on a title. */
+async function screen(page: Page, stage: string, total: number, keysFor: (title: string) => string, name?: string) {
+  await press(page.getByRole('navigation'), 'My work');
+  await press(card(page, stage), 'Screen studies');
+  await sees(page, `You have screened 0, ${total} are left`);
+  for (let done = 0; done < total; done++) {
+    const title = await shownTitle(page);
+    if (name && title.startsWith(included[0])) await look(page, name, 700);
+    await page.keyboard.type(keysFor(title));
+    await page.getByRole('heading', { name: title, exact: true }).waitFor({ state: 'detached' });
+  }
+  await sees(page, 'Nothing to review');
+  await sees(page, `You have screened ${total}, 0 are left`);
+}
+
+const onAbstract = (onDisputed: string) => (title: string) => paperOf(title) ? 'i' : title.startsWith(disputed) ? onDisputed : 'e';
+const onFullText = (title: string) => paperOf(title) ? 'i' : '5e';
+
+async function recordConsensus(page: Page) {
+  await visit(page, 'Conflicts');
+  await sees(card(page, ABSTRACTS), disputed);
+  await look(page, 'conflicts');
+  await click(page, 'Record our consensus');
+  await sees(page, 'Reviewer B');
+  await look(page, 'consensus', 640);
+  await page.keyboard.press('i');
+  await sees(card(page, ABSTRACTS), 'No votes are in conflict');
+  await click(page, 'Agreement');
+  await sees(page, `Agreement${Number((100 * (studies - 1) / studies).toFixed(2))}%`);
+  await look(page, 'agreement');
+}
+
+async function addQuestion(page: Page, label: string, type: string, group?: string) {
+  await click(page, group ? `Add a question to “${group}”` : 'Add a question');
+  await page.keyboard.type(label);
+  await page.getByRole('combobox', { name: 'Type' }).selectOption({ label: type });
+}
+
+async function buildForm(page: Page, reviewers: number) {
+  await visit(page, 'Stages');
+  await click(card(page, 'Data extraction'), 'Settings and batches');
+  await click(page, 'Delete');
+  await card(page, FULL_TEXTS).waitFor();
+  await visit(page, 'Forms and criteria');
+  await click(card(page, 'Data extraction'), 'Delete');
+  await card(page, 'Data extraction').waitFor({ state: 'detached' });
+
+  await click(page, 'New form');
+  await page.getByLabel('Name of the form').fill(FORM);
+  assert.equal(await page.getByLabel('Reviewers for each study').inputValue(), String(reviewers));
+  await click(page, 'Create the form');
+  await addQuestion(page, 'Randomised', 'Yes or no');
+  await addQuestion(page, 'Participants', 'Whole number');
+  await page.getByLabel('An answer is required').check();
+  await addQuestion(page, 'Arms', 'Repeating group, such as arms');
+  await addQuestion(page, 'Mean score', 'Number with decimals', 'Arms');
+  await page.getByRole('button', { name: '2. Participants' }).click();
+  await look(page, 'builder', 720);
+  await click(page, 'Review and publish');
+  await click(page.getByRole('dialog'), 'Publish');
+  await sees(page, 'Version 1');
+}
+
+/** By keyboard alone. `misread` replaces the participants of the first paper. */
+async function extract(page: Page, version: 1 | 2, misread?: string) {
+  await press(page.getByRole('navigation'), 'My work');
+  await press(card(page, FORM), 'Extract data');
+  for (let left = PAPERS.length; left > 0; left--) {
+    const title = await shownTitle(page), paper = paperOf(title)!;
+    await tabTo(page.getByRole('radio', { name: 'Yes' }));
+    await page.keyboard.press('Space');
+    await typeInto(textbox(page, 'Participants'), paper === PAPERS[0] && misread || paper.participants);
+    for (const [arm, mean] of Object.entries(paper.arms)) {
+      await press(page, 'Add to “Arms”');
+      await page.keyboard.type(arm);
+      await typeInto(question(page, `${arm}: Mean score`).getByRole('textbox'), mean);
+    }
+    if (version === 2) await typeInto(textbox(page, 'Country'), paper.country);
+    await sees(page, 'Draft saved');
+    if (version === 1 && paper === PAPERS[0]) await look(page, 'extraction', 720);
+    await press(page, 'Complete');
+    await page.getByRole('heading', { name: title, exact: true }).waitFor({ state: 'detached' });
+  }
+  await sees(page, 'Nothing to review');
+}
+
+async function changeForm(page: Page) {
+  await visit(page, 'Forms and criteria');
+  await click(page, 'Edit the form');
+  await addQuestion(page, 'Country', 'Text');
+  await page.getByLabel('An answer is required').check();
+  await click(page, 'Review and publish');
+  const dialog = page.getByRole('dialog');
+  await sees(dialog, 'CountryAdded');
+  await sees(dialog, 'Completed forms2');
+  await dialog.getByLabel('Their reviewers must update them').check();
+  await look(page, 'form-change');
+  await click(dialog, 'Publish');
+  await sees(page, 'Version 2');
+}
+
+/** By keyboard alone. */
+async function updateForms(page: Page) {
+  for (const [index, start] of included.entries()) {
+    await press(page.getByRole('navigation'), 'My work');
+    await sees(row(page, start), 'Needs updating');
+    if (index === 0) await look(page, 'my-work');
+    await press(page, await row(page, start).getByRole('link').innerText());
+    await press(page, 'Use version 2');
+    await typeInto(textbox(page, 'Country'), PAPERS[index]!.country);
+    assert.equal(await textbox(page, 'Participants').inputValue(), PAPERS[index]!.participants);
+    await press(page, 'Complete');
+    await sees(page, 'Nothing to review');
+  }
+}
+
+async function reconcile(page: Page) {
+  await visit(page, 'Exports');
+  await sees(page, '2 studies awaiting comparison or approval');
+  await click(page, 'Compare or approve them');
+  await click(page, 'Accept all that agree');
+  await sees(page, 'Accepted 1 study; 1 with differences');
+  await row(page, included[1]).waitFor({ state: 'detached' });
+  await click(row(page, included[0]), 'Compare');
+  await sees(page, '1 difference left');
+  await look(page, 'comparison', 720);
+  await question(page, 'Participants').getByRole('button', { name: '648' }).click();
+  await sees(page, 'No differences left');
+  await click(page, 'Publish');
+  await sees(page, 'No extractions are waiting');
+}
+
+async function checkPrisma(page: Page) {
+  await visit(page, 'PRISMA');
+  await page.getByAltText('PRISMA flow diagram').evaluate((image: HTMLImageElement) => image.decode());
+  await look(page, 'prisma', 860);
+  assert.equal(await page.getByText('not final').count(), 0);
+  const lines = (await download(page, page, 'Download CSV')).split(/\r?\n/);
+  const expected = {
+    database_results: records, duplicates: records - studies, records_screened: studies, records_excluded: studies - 3,
+    dbr_sought_reports: 3, dbr_notretrieved_reports: 0, dbr_assessed: 3, new_studies: 2,
+  };
+  const counted = Object.keys(expected).map(key => [key, Number(lines.find(line => line.startsWith(`${key},`))?.split(',').at(-1))]);
+  assert.deepEqual(Object.fromEntries(counted), expected);
+  assert.match(lines.find(line => line.startsWith('dbr_excluded,'))!, /Wrong study design, ?1/);
+}
+
+/** The named columns of a CSV file, with the rows sorted. */
+function columns(csv: string, ...names: string[]): string[] {
+  const [header, ...rows] = csv.trim().split('\r\n').map(line => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/));
+  assert.deepEqual(names.filter(name => !header!.includes(name)), [], csv);
+  return rows.map(cells => names.map(name => cells[header!.indexOf(name)]).join('|')).sort();
+}
+
+async function checkExports(page: Page, decisions: number) {
+  await visit(page, 'Exports');
+  await sees(page, 'The final answers cover 2 studies. None is left out.');
+  await look(page, 'exports');
+  assert.deepEqual(columns(await download(page, row(page, 'Results table'), 'CSV'), 'randomised', 'participants', 'country', 'arms', 'mean_score'), [
+    'true|582|Chile|Review|21.5', 'true|648|Norway|Education|19.4', 'true|648|Norway|Usual care|17.1',
+  ]);
+  assert.equal(columns(await download(page, row(page, 'Screening decisions'), 'CSV'), 'Decision').length, decisions);
+  assert.equal((await download(page, row(page, 'References'), 'RIS')).match(/^ER {2}-/gm)!.length, studies);
+}
+
+/** The pages that the story does not need, so that SCREENSHOTS has them with its data. */
+async function tour(page: Page) {
+  const pages = { Studies: [], Inbox: ['Queries', 'Change requests'], PRISMA: ['Retrieval', 'Steps done elsewhere'], 'Forms and criteria': [], Stages: ['Settings and batches'], Settings: [] };
+  for (const [entry, links] of Object.entries(pages)) {
+    for (const name of [entry, ...links]) {
+      const before = page.url();
+      await (name === entry ? visit(page, name) : click(page, name));
+      await page.waitForURL(url => url.href !== before);
+      await look(page, `tour-${name.toLowerCase().replaceAll(' ', '-')}`);
+    }
+  }
+}
+
+/** A failure shows what was on the screens. */
+function story(name: string, run: (t: TestContext) => Promise<void>) {
+  test(name, { skip }, async t => {
+    try {
+      await run(t);
+      assert.deepEqual(faults, []);
+    } catch (error) {
+      const screens = await Promise.all(browser.contexts().flatMap(context => context.pages()).map(page => page.locator('body').innerText()));
+      assert.fail([(error as Error).stack, ...faults, ...screens.map(text => text.replace(/\s+/g, ' '))].join('\n'));
+    } finally {
+      faults.length = 0;
+      await Promise.all(browser.contexts().map(context => context.close()));
+    }
+  });
+}
+
+story('two people take their searches to PRISMA and the export, by consensus', async t => {
+  look = async (page, name, pictureHeight) => {
+    await audit(page, `review-${name}`);
+    if (pictureHeight) await picture(page, name, pictureHeight);
+  };
+  const ada = await startReview(t, 'Two, by consensus'), ben = await invite(ada);
+  await importSearches(ada);
+  await screen(ada, ABSTRACTS, studies, onAbstract('m'), 'screening');
+  await screen(ben, ABSTRACTS, studies, onAbstract('5e'));
+  await recordConsensus(ada);
+  for (const page of [ada, ben]) await screen(page, FULL_TEXTS, 3, onFullText);
+  await buildForm(ada, 2);
+  await extract(ada, 1);
+  await changeForm(ada);
+  await updateForms(ada);
+  await extract(ben, 2, '625');
+  await reconcile(ada);
+  await checkPrisma(ada);
+  await checkExports(ada, 2 * (studies + 3) + 1); // the consensus is a decision too
+  if (process.env['SCREENSHOTS']) await tour(ada);
+});
+
+story('one person does the same alone', async t => {
+  look = async () => {};
+  const ada = await startReview(t, 'One person');
+  await importSearches(ada);
+  await screen(ada, ABSTRACTS, studies, onAbstract('m'));
+  await screen(ada, FULL_TEXTS, 3, onFullText);
+  await buildForm(ada, 1);
+  await extract(ada, 1);
+  await changeForm(ada);
+  await updateForms(ada);
+  await visit(ada, 'Exports');
+  await click(ada, 'Compare or approve them');
+  await click(ada, 'Approve all');
+  await sees(ada, 'Accepted 2 studies');
+  await checkPrisma(ada);
+  await checkExports(ada, studies + 3);
+});
