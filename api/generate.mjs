@@ -473,7 +473,7 @@ function commonComponents() {
   headers.RequestId = { description: "The request's id, for the operator's log.", schema: { type: 'string' } };
   headers.ETag = { description: 'For `If-None-Match` and, where supported, `If-Match`.', schema: { type: 'string' } };
   headers.ETagOfOnePiece = { description: 'For `If-None-Match`. Present only if the response is not streamed.', schema: { type: 'string' } };
-  headers.ReadConsistency = { description: 'How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See `docs/guide/as-of.md`.', schema: { type: 'string' } };
+  headers.ReadConsistency = { description: 'How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See `docs/api/as-of.md`.', schema: { type: 'string' } };
   headers.AsOf = { description: 'The time that the export shows.', schema: { type: 'string', format: 'date-time' } };
   headers.CacheControl = { description: '`no-store`, or `private, immutable` for what never changes.', schema: { type: 'string' } };
   headers.IdempotencyReplayed = { description: '`true` when this is the stored response of an earlier request.', schema: { type: 'string', const: 'true' } };

@@ -110,7 +110,7 @@ tags:
   - name: Adoption
     description: Moving a review in progress from another tool. See docs/api/adoption.md.
   - name: Bulk updates
-    description: Changing many studies from a spreadsheet, all or nothing. See docs/guide/bulk-updates.md.
+    description: Changing many studies from a spreadsheet, all or nothing. See docs/api/bulk-updates.md.
   - name: Claims
     description: Getting the next study, holding it while you work, and releasing studies in batches.
   - name: Progress and notices
@@ -122,7 +122,7 @@ tags:
   - name: Locks
     description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/api/locks.md for the guarantees.
   - name: Duplicates
-    description: Finding, merging and removing studies. See docs/guide/duplicates.md.
+    description: Finding, merging and removing studies. See docs/api/duplicates.md.
   - name: People
     description: The caller's identity, erasure and invitations.
   - name: Sign-in
@@ -23070,7 +23070,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: report
@@ -23192,7 +23192,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: report
@@ -23301,7 +23301,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: report
@@ -23414,7 +23414,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: report
@@ -23575,7 +23575,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -26078,7 +26078,7 @@ paths:
         Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
         followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
         column; other columns have a `/` in their names. Studies that are in no stage of the form are left out.
-        See `docs/guide/exports.md`.
+        See `docs/api/exports.md`.
 
         If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
         same bytes.
@@ -26104,7 +26104,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -26237,7 +26237,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -26385,7 +26385,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -26527,7 +26527,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -26678,7 +26678,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -26810,7 +26810,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -26941,7 +26941,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -27039,7 +27039,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -27141,7 +27141,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -27256,7 +27256,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -27381,7 +27381,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -27491,7 +27491,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -27620,7 +27620,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -27740,7 +27740,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -27851,7 +27851,7 @@ paths:
       summary: Export the whole review as a zip
       description: |-
         Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
-        With `names`, `people.csv` has the names. See `docs/guide/as-of.md`.
+        With `names`, `people.csv` has the names. See `docs/api/as-of.md`.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -27867,7 +27867,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: names
@@ -27998,7 +27998,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -28123,7 +28123,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: idsOnly
@@ -28225,7 +28225,7 @@ paths:
       description: |-
         The gold of the included studies: one row for each point of a series or innermost instance, with a unique study label
         and the answers of the enclosing and referenced instances. Cells hold labels, not ids. `NotFound` if the form was not
-        published. See `docs/guide/results.md`.
+        published. See `docs/api/results.md`.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -28242,7 +28242,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28341,7 +28341,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28445,7 +28445,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28551,7 +28551,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28656,7 +28656,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28762,7 +28762,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28860,7 +28860,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -28956,7 +28956,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -29059,7 +29059,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: screening
@@ -29168,7 +29168,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: screening
@@ -29282,7 +29282,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: screening
@@ -29401,7 +29401,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: screening
@@ -29510,7 +29510,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: screening
@@ -29625,7 +29625,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - name: screening
@@ -29741,7 +29741,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -29839,7 +29839,7 @@ paths:
           in: query
           description: |-
             Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -35441,7 +35441,7 @@ components:
           description: The stage it was loaded into.
     ExternalStepKind:
       type: string
-      description: What an external step counts. See `docs/guide/prisma.md`.
+      description: What an external step counts. See `docs/api/prisma.md`.
       enum:
         - duplicates
         - automation
@@ -46245,7 +46245,7 @@ components:
         type: string
     ReadConsistency:
       description: "How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See
-        `docs/guide/as-of.md`."
+        `docs/api/as-of.md`."
       schema:
         type: string
     RequestId:

@@ -1,7 +1,7 @@
 queries:
   asOf: |
     Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
-    includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/guide/as-of.md`.
+    includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. The default is 2.
@@ -26,7 +26,7 @@ operations:
     summary: Export the whole review as a zip
     description: |
       Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
-      With `names`, `people.csv` has the names. See `docs/guide/as-of.md`.
+      With `names`, `people.csv` has the names. See `docs/api/as-of.md`.
     query: {files: "Include the reports and supplements, which `files.csv` lists."}
     response: "(binary)"
   ExportStudies:
@@ -79,7 +79,7 @@ operations:
       Exports the current version of every completed session as CSV (RFC 4180, UTF-8). Each study and reviewer has a row,
       followed by one per unit instance and per split option with child answers. Each question and multichoice option has a
       column; other columns have a `/` in their names. Studies that are in no stage of the form are left out.
-      See `docs/guide/exports.md`.
+      See `docs/api/exports.md`.
 
       If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
       same bytes.
@@ -117,7 +117,7 @@ operations:
     description: |
       The gold of the included studies: one row for each point of a series or innermost instance, with a unique study label
       and the answers of the enclosing and referenced instances. Cells hold labels, not ids. `NotFound` if the form was not
-      published. See `docs/guide/results.md`.
+      published. See `docs/api/results.md`.
     response: "study,year,gold_state,arm,control,outcome,events,analysed\r\nAronson 1948,1948,current,BCG,false,Tuberculosis,4,123\r\n"
   ExportResultsXlsx:
     tag: Exports

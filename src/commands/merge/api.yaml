@@ -1,5 +1,5 @@
 tags:
-  Duplicates: Finding, merging and removing studies. See docs/guide/duplicates.md.
+  Duplicates: Finding, merging and removing studies. See docs/api/duplicates.md.
 
 operations:
   MergeStudy:
