@@ -1,7 +1,9 @@
 // The browser, and the checks that every page has to pass.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import axe from 'axe-core';
 import { chromium, firefox, type Browser, type Locator, type Page } from 'playwright-core';
 
@@ -15,9 +17,12 @@ export const MARKUP = '<u>x</u>';
 /** Uncaught exceptions, policy violations, overflow and accessibility findings. */
 export const faults: string[] = [];
 
+const downloadsPath = isFirefox ? mkdtempSync(join(tmpdir(), 'evidenced-downloads-')) : '';
+if (isFirefox) process.on('exit', () => rmSync(downloadsPath, { recursive: true, force: true }));
+
 /** The channel drives an unpatched Firefox, over WebDriver BiDi. */
 export const launch = () => isFirefox
-  ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox' })
+  ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath })
   : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
 
 /** A tab in a browser profile of its own. */
@@ -48,7 +53,20 @@ export const textbox = (page: Page, name: string) => page.getByRole('textbox', {
 export const attach = (page: Page, name: string, text: string) =>
   page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
 
+/** Playwright reports no event when Firefox saves a blob. Until it is complete, the file is empty or has a `.part` beside it. */
+async function takeSavedFile(): Promise<string> {
+  for (let polls = 0; polls < 600; polls++, await setTimeout(100)) {
+    const [name, ...others] = readdirSync(downloadsPath);
+    const text = name && others.length === 0 && !name.endsWith('.part') && readFileSync(join(downloadsPath, name), 'utf8');
+    if (!text) continue;
+    rmSync(join(downloadsPath, name));
+    return text;
+  }
+  assert.fail(`Firefox saved no complete file: ${readdirSync(downloadsPath)}`);
+}
+
 export async function download(page: Page, scope: Scope, name: string): Promise<string> {
+  if (isFirefox) return click(scope, name).then(takeSavedFile);
   const [file] = await Promise.all([page.waitForEvent('download'), click(scope, name)]);
   return readFileSync(await file.path(), 'utf8');
 }
