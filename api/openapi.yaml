@@ -19195,7 +19195,8 @@ paths:
         - $ref: "#/components/parameters/Stage"
         - name: recallTarget
           in: query
-          description: The recall that the stopping test is to show, from 0.5 to 0.999. The default is 0.95.
+          description: The recall that the stopping test is to show, from 0.5 to 0.999. The default is 0.95, or the closure's
+            target while screening is closed.
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
@@ -41397,7 +41398,8 @@ components:
             - "null"
           maxLength: 20000
           x-max-bytes: 20000
-          description: Sentences for the methods paragraph. Null for random order.
+          description: Sentences for the methods paragraph. Null for random order, and until a study was screened by priority or
+            set aside.
     ReasonRequest:
       type: object
       description: Why it is done.

@@ -47,9 +47,13 @@ static enum evd_ctl_exit publish(struct evd_ctl *ctl, enum evd_ctl_path path, js
 }
 
 static enum evd_ctl_exit close_screening(struct evd_ctl *ctl) {
-    return publish(ctl, EVD_CTL_PATH_CLOSE_SCREENING,
-                   json_pack("{s:s*, s:b}", "recallTarget", evd_ctl_value(ctl, EVD_CTL_OPTION_RECALL_TARGET), "force",
-                             evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE)));
+    enum evd_ctl_exit status =
+        publish(ctl, EVD_CTL_PATH_CLOSE_SCREENING,
+                json_pack("{s:s*, s:b}", "recallTarget", evd_ctl_value(ctl, EVD_CTL_OPTION_RECALL_TARGET), "force",
+                          evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE)));
+    if (status == EVD_CTL_DONE && !evd_ctl_has(ctl, EVD_CTL_OPTION_JSON))
+        evd_ctl_print_line("Screening is closed. `stage ranking` shows how many studies were set aside.");
+    return status;
 }
 
 const struct evd_ctl_verb evd_ctl_verb_stage_close_screening = {

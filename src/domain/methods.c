@@ -175,7 +175,8 @@ static void write_screening(struct evd_buffer *out, const struct evd_methods_scr
         start = evd_text_print(out->arena, "%s against “" EVD_TEXT_FMT "”", start, EVD_TEXT_ARG(screening->name)).bytes;
     if (screening->team.reviewers.count == 0) evd_buffer_print(out, "%s [no decision is final yet]. ", start);
     write_team(out, start, &screening->team);
-    if (screening->order.size_bytes > 0) evd_buffer_print(out, EVD_TEXT_FMT " ", EVD_TEXT_ARG(screening->order));
+    struct evd_text priority = evd_stopping_methods(&screening->priority, out->arena);
+    if (priority.size_bytes > 0) evd_buffer_print(out, EVD_TEXT_FMT " ", EVD_TEXT_ARG(priority));
     write_agreement(out, screening);
     write_shares(out, "Disagreements were settled", settled, COUNT(settled));
     write_gap(out, "The reviewers' decision was overruled", screening->overruled, "Say by whom and why.");

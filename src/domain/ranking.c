@@ -5,6 +5,7 @@
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 #include <limits.h>
@@ -18,15 +19,18 @@ evd_uuid evd_ranking_fingerprint(const struct evd_stage_rules *rules) {
     return evd_made_id("ranking", rules->settings->stage, evd_pool_fingerprint(rules), evd_pool_is_filled(rules));
 }
 
-static void set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
-                      const struct evd_profile *profile, struct evd_arena *arena) {
+void evd_ranking_row_set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
+                               const struct evd_profile *profile, struct evd_arena *arena) {
     row->is_untouched = entry->outcome == NULL;
     if (entry->votes.count == 0) return;
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
     int result = outcome->final.value;
     if (outcome->inputs.count == 0) return;
     row->is_undecided = result != EVD_SCREENING_INCLUDED && result != EVD_SCREENING_EXCLUDED;
-    bool is_included = row->is_undecided ? outcome->includes > 0 : result == EVD_SCREENING_INCLUDED;
+    /* One side of a merge conflict was Included, even if the merge superseded all of its votes. */
+    bool has_include = outcome->includes > 0 || (entry->merge_conflict != NULL &&
+                                                 evd_uuids_match(outcome->inputs, entry->merge_conflict->inputs));
+    bool is_included = row->is_undecided ? has_include : result == EVD_SCREENING_INCLUDED;
     row->label = is_included ? EVD_LABEL_INCLUDED : EVD_LABEL_EXCLUDED;
     /* The votes differ only after a merge. The study was then known from its earlier record. */
     row->drawn_at = UINT64_MAX;
@@ -57,7 +61,7 @@ struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, c
     row.is_record = true;
     row.added_at = study->added_at;
     row.random_key = study->random_key;
-    set_label(&row, evd_screening_find(study, rules->settings->profile), rules->profile, arena);
+    evd_ranking_row_set_label(&row, evd_screening_find(study, rules->settings->profile), rules->profile, arena);
     set_offer(&row, evd_pool_entry_of(rules, study, arena));
     row.is_unavailable = position == EVD_POSITION_NOT_OPENED && row.label == EVD_UNLABELLED;
     return row;

@@ -1,11 +1,13 @@
 #include "evidenced/domain/stopping.h"
 
+#include "evidenced/base/buffer.h"
+
 #include <assert.h>
 #include <float.h>
 #include <math.h>
 #include <stdlib.h>
 
-enum { PERMILLE = 1000, LEAST_TARGET = 500, TARGET_BYTES = sizeof "0.999" - 1 };
+enum { PERMILLE = 1000, LEAST_TARGET = 500, TARGET_BYTES = sizeof "0.999" - 1, METHODS_BYTES = 512 };
 static const double significance = 0.05, smallest_reported = 0.001;
 
 int64_t evd_recall_target_parse(struct evd_text text) {
@@ -98,20 +100,66 @@ bool evd_closure_is_outdated(const struct evd_stage_rules *rules) {
     return closure != NULL && rules->profile != NULL && closure->profile_seq < rules->profile->counted_from_seq;
 }
 
-struct evd_text evd_stopping_methods(const struct evd_settings_version *settings, struct evd_arena *arena) {
-    static const char order[] =
-        "Records were screened in order of predicted relevance, by active learning with a linear support vector "
-        "machine on TF-IDF features of titles and abstracts.";
-    const struct evd_screening_closure *closure = settings->closure;
-    if (!evd_ranking_is_on(settings)) return (struct evd_text){0};
-    if (closure == NULL) return evd_text_from(order);
-    double p = strtod(evd_text_copy(arena, closure->p).bytes, NULL);
-    struct evd_text result = p < smallest_reported ? EVD_TEXT("p < 0.001") : evd_text_print(arena, "p = %.3g", p);
-    return evd_text_print(arena,
-                          "%s Screening stopped after %lld of %lld records, %s the statistical stopping criterion of "
-                          "Callaghan and Müller-Hansen (2020) %s a recall of at least %g%% with 95%% confidence (%s). "
-                          "The unscreened records (n = %lld) were set aside.",
-                          order, (long long)closure->labels, (long long)closure->records,
-                          closure->is_met ? "when" : "although", closure->is_met ? "indicated" : "did not indicate",
-                          percent_of(closure->target_permille), result.bytes, (long long)closure->set_aside);
+void evd_stopping_report_add(struct evd_stopping_report *report, const struct evd_ranking_row *row) {
+    if (row->label == EVD_UNLABELLED) return;
+    bool is_later = report->closure != NULL && row->added_at > report->closure->added_until;
+    report->labels++;
+    report->drawn += row->drawn_at != 0;
+    report->later_labels += is_later;
+    report->included += !is_later && row->label == EVD_LABEL_INCLUDED;
+}
+
+static void write_order(struct evd_buffer *out, const struct evd_stopping_report *report) {
+    assert(report->drawn <= report->labels);
+    evd_buffer_print(out, "Records were screened in order of predicted relevance");
+    if (report->drawn < report->labels)
+        evd_buffer_print(out, " (n = %lld of %lld)", (long long)report->drawn, (long long)report->labels);
+    evd_buffer_print(out, ", by active learning with a linear support vector machine on TF-IDF features of titles and "
+                          "abstracts. ");
+}
+
+static void write_closure(struct evd_buffer *out, const struct evd_screening_closure *closure) {
+    double p = strtod(evd_text_copy(out->arena, closure->p).bytes, NULL);
+    evd_buffer_print(out,
+                     "Screening stopped after %lld of %lld records, %s the statistical stopping criterion of "
+                     "Callaghan and Müller-Hansen (2020) ",
+                     (long long)closure->labels, (long long)closure->records, closure->is_met ? "when" : "although");
+    if (!closure->is_met && p < significance)
+        evd_buffer_print(out, "did not apply, because some records had not been available for screening. ");
+    else
+        evd_buffer_print(out, "%s a recall of at least %g%% with 95%% confidence (%s). ",
+                         closure->is_met ? "indicated" : "did not indicate", percent_of(closure->target_permille),
+                         p < smallest_reported ? "p < 0.001" : evd_text_print(out->arena, "p = %.3g", p).bytes);
+    evd_buffer_print(out, "The unscreened records (n = %lld) were set aside. ", (long long)closure->set_aside);
+}
+
+static void write_changes(struct evd_buffer *out, const struct evd_stopping_report *report) {
+    const struct evd_screening_closure *closure = report->closure;
+    if (report->later_labels > 0)
+        evd_buffer_print(out, "Records that were added later were also screened (n = %lld). ",
+                         (long long)report->later_labels);
+    if (report->set_aside != closure->set_aside)
+        evd_buffer_print(out, "[The number set aside is now %lld. Say what changed it.] ",
+                         (long long)report->set_aside);
+    if (report->included != closure->included)
+        evd_buffer_print(
+            out,
+            "[The inclusions behind the test have changed from %lld to %lld. Reopen screening and close it "
+            "again to repeat the test.] ",
+            (long long)closure->included, (long long)report->included);
+}
+
+struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena) {
+    if (report->is_outdated)
+        return EVD_TEXT("[Priority screening was stopped on votes that no longer count. Reopen it.]");
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, METHODS_BYTES);
+    if (report->drawn > 0) write_order(&out, report);
+    if (report->closure != NULL && (report->closure->set_aside > 0 || report->set_aside > 0)) {
+        write_closure(&out, report->closure);
+        write_changes(&out, report);
+    }
+    struct evd_text text = evd_buffer_text(&out);
+    if (text.size_bytes == 0) return (struct evd_text){0};
+    return (struct evd_text){text.bytes, text.size_bytes - 1}; /* without the last space */
 }

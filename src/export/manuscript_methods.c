@@ -101,10 +101,12 @@ static void read_study(struct evd_call *call, const struct evd_methods *methods,
     item->votes = EVD_NEW_ARRAY(arena, struct evd_methods_votes, rules->count);
     item->work = EVD_NEW_ARRAY(arena, struct form_work, methods->form_count);
     const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, item->study, arena);
-    for (size_t i = 0; i < rules->count; i++)
-        if (evd_position_counts(
-                evd_position_for_profile(rules->workflow, rules->profiles[i].head->base.id, &facts, arena)))
-            item->votes[i] = read_votes(call, rules->profiles[i].head, item->study);
+    for (size_t i = 0; i < rules->count; i++) {
+        const struct evd_profile *profile = rules->profiles[i].head;
+        enum evd_position position = evd_position_for_profile(rules->workflow, profile->base.id, &facts, arena);
+        if (evd_position_counts(position)) item->votes[i] = read_votes(call, profile, item->study);
+        item->votes[i].is_set_aside = position == EVD_POSITION_SET_ASIDE;
+    }
     for (size_t i = 0; i < methods->form_count; i++)
         if (evd_position_counts(evd_position_for_form(rules->workflow, methods->forms[i].id, &facts, arena)))
             item->work[i] = read_work(call, methods->forms[i].id, study);
@@ -146,16 +148,19 @@ static bool is_in_a_stage(const struct evd_workflow *workflow, evd_uuid form) {
     return false;
 }
 
-static struct evd_text order_of(const struct evd_workflow *workflow, evd_uuid profile, struct evd_arena *arena) {
-    struct evd_text order = {0};
+/* The closure is copied, because the report outlives this run. */
+static struct evd_stopping_report report_of(const struct evd_workflow *workflow, evd_uuid profile,
+                                            struct evd_arena *arena) {
+    struct evd_stopping_report report = {0};
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_settings_version *settings = workflow->stages[i].settings;
-        if (evd_uuid_equal(settings->profile, profile) && (order.size_bytes == 0 || settings->closure != NULL))
-            order = evd_closure_is_outdated(&workflow->stages[i])
-                        ? EVD_TEXT("[Priority screening was stopped on votes that no longer count. Reopen it.]")
-                        : evd_stopping_methods(settings, arena);
+        if (!evd_uuid_equal(settings->profile, profile) || settings->closure == NULL) continue;
+        struct evd_screening_closure closure = *settings->closure;
+        closure.p = evd_text_copy(arena, closure.p);
+        report.closure = evd_arena_copy(arena, &closure, sizeof closure);
+        report.is_outdated = evd_closure_is_outdated(&workflow->stages[i]);
     }
-    return order;
+    return report;
 }
 
 static struct evd_methods_draft *draft_new(const struct methods_page *page, struct evd_arena *arena) {
@@ -170,7 +175,7 @@ static struct evd_methods_draft *draft_new(const struct methods_page *page, stru
         const struct evd_profile *profile = rules->profiles[i].head;
         struct evd_methods_screening *screening = &methods->screenings[i];
         screening->is_full_text = i > 0 || !rules->screens;
-        screening->order = order_of(rules->workflow, profile->base.id, arena);
+        screening->priority = report_of(rules->workflow, profile->base.id, arena);
         screening->ratings = (struct evd_rating_table){.id = profile->base.id, .counters = &draft->counters};
         if (screening->is_full_text && rules->count - rules->screens > 1)
             screening->name = evd_text_copy(arena, profile->name);
@@ -210,6 +215,14 @@ static void add_import(struct evd_methods_draft *draft, const struct evd_operati
     EVD_LIST_PUT(arena, draft->methods.imports, NULL, &first);
 }
 
+static void add_label(struct evd_stopping_report *report, const struct evd_profile *profile,
+                      const struct evd_study *study, const struct evd_methods_votes *votes, struct evd_arena *scratch) {
+    struct evd_ranking_row row = {.added_at = study->added_at};
+    if (votes->entry != NULL) evd_ranking_row_set_label(&row, votes->entry, profile, scratch);
+    evd_stopping_report_add(report, &row);
+    report->set_aside += votes->is_set_aside;
+}
+
 static void add_study(struct evd_methods_draft *draft, const struct evd_flow_rules *rules, const struct item *item,
                       struct evd_arena *scratch) {
     struct evd_methods *methods = &draft->methods;
@@ -218,8 +231,10 @@ static void add_study(struct evd_methods_draft *draft, const struct evd_flow_rul
     evd_flow_add_study(draft->tally, item->study, result);
     methods->removed +=
         item->study->removed != NULL && !evd_study_is_merged(item->study) && result.key != EVD_FLOW_REMOVED;
-    for (size_t i = 0; i < rules->count; i++)
+    for (size_t i = 0; i < rules->count; i++) {
         evd_methods_add_votes(&methods->screenings[i], rules->profiles[i].head, &item->votes[i], scratch);
+        add_label(&methods->screenings[i].priority, rules->profiles[i].head, item->study, &item->votes[i], scratch);
+    }
     for (size_t i = 0; i < methods->form_count; i++)
         if (item->work[i].is_in_form)
             evd_methods_add_gold(&methods->forms[i], item->work[i].gold, item->work[i].authors, draft->counters.arena);

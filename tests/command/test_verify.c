@@ -3,10 +3,13 @@
  */
 #include "../support/behind.h"
 #include "../support/damages.h"
+#include "../support/extraction.h"
+#include "../support/imports.h"
 #include "../support/review.h"
 #include "../support/typist.h"
 
 #include "evidenced/domain/pins.h"
+#include "evidenced/domain/ranking.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/store/adapter.h"
 
@@ -292,8 +295,63 @@ START_TEST(administrators_and_the_operator_may_verify_and_nobody_else) {
 }
 END_TEST
 
+static evd_uuid created(const struct evd_command *command, struct evd_ids ids, unsigned key, char *body) {
+    struct reply reply = ask_ok(&house, command, ids, house.admin, command_id(key), body);
+    evd_uuid id = imports_id(&reply, "id");
+    reply_done(&reply);
+    free(body);
+    return id;
+}
+
+static size_t ranking_findings(void) {
+    struct streamed streamed = verify(PAGE);
+    json_t *lines = lines_of(&streamed);
+    size_t count = count_findings(lines, "statistics", "ranking");
+    json_decref(lines);
+    streamed_done(&streamed);
+    return count;
+}
+
+/* The fixture has no trainer, so the test stores the tally. */
+START_TEST(a_ranking_with_a_label_that_no_study_has_is_found) {
+    house_open(&house, 0);
+    evd_arena_init(&arena, 8 * EVD_MIB);
+    house.admin = person(0);
+    house.project = created(&evd_command_create_project, (struct evd_ids){0}, 9001, json_of("{'name':'R'}"));
+    studies = review_studies(&house, 2);
+    struct evd_ids ids = {.project = house.project};
+    ids.profile = created(&evd_command_create_profile, ids, 9002,
+                          json_of("{'name':'P','definition':{'agreement':{'mode':'single'}}}"));
+    (void)created(&evd_command_publish_profile, ids, 9003, json_of("{'baseVersion':1}"));
+    char profile[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(ids.profile, profile);
+    evd_uuid stage = created(&evd_command_create_stage, ids, 9004,
+                             json_of("{'name':'S','order':'priority','profileId':'%s'}", profile));
+    const struct evd_stage_rules rules = {.workflow = &(struct evd_workflow){0},
+                                          .settings = &(struct evd_settings_version){.stage = stage, .seq = 1},
+                                          .profile = BEHIND_READ(&house, profile, ids.profile, &arena)};
+    struct evd_ranking_row rows[] = {{.study = studies[0], .is_record = true},
+                                     {.study = studies[1], .is_record = true}};
+    struct evd_ranking healthy = {.base.id = stage,
+                                  .trainer = stage,
+                                  .fingerprint = evd_ranking_fingerprint(&rules),
+                                  .state = evd_name_of(EVD_RANKING_SIMILARITY),
+                                  .tally = evd_ranking_tally_of(rows, 2, 0, &arena)};
+    BEHIND_INSERT(&house, ranking, &healthy);
+    ck_assert_uint_eq(ranking_findings(), 0);
+
+    rows[1].label = EVD_LABEL_INCLUDED;
+    struct evd_ranking *damaged = BEHIND_READ(&house, ranking, stage, &arena);
+    damaged->tally = evd_ranking_tally_of(rows, 2, 0, &arena);
+    BEHIND_REPLACE(&house, ranking, damaged);
+    ck_assert_uint_eq(ranking_findings(), 1);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: verification", nothing_is_found_in_a_healthy_project,
               nothing_is_found_whatever_reviewers_have_done, nothing_is_found_in_a_project_with_nothing_in_it,
               each_kind_of_damage_is_found_where_it_is_and_told_without_answers_or_names,
               missing_and_stale_index_entries_are_found, every_check_has_a_damage_that_it_finds,
-              more_findings_than_are_shown_are_counted, administrators_and_the_operator_may_verify_and_nobody_else)
+              more_findings_than_are_shown_are_counted, administrators_and_the_operator_may_verify_and_nobody_else,
+              a_ranking_with_a_label_that_no_study_has_is_found)

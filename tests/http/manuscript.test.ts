@@ -131,12 +131,12 @@ test('a form gives the table of characteristics, its sentences and readable head
     assert.deepEqual(parseCsv(table)[0]!.filter(name => /^[a-z]+(\/|[A-Z]|$)|\//.test(name)), []);
 });
 
-test('the methods span pages of studies, and describe priority screening', async () => {
+test('the methods span pages of studies, and do not call hand-picked studies priority screening', async () => {
   const review = await Review.create(daemon), ada = await review.member('reviewer');
   await review.addStudies(Array.from({ length: 120 }, (_, at) => ({ customId: `${at}`, title: `Trial ${at}` })));
   const screening = await Screening.add(review, single, { order: 'priority' });
   for (const at of [0, 60, 119]) await body(screening.decide(ada, review.studies[at]!, 'include'));
   await ranked(screening);
   assert.deepEqual(await included(review), ['0 n.d.', '119 n.d.', '60 n.d.']);
-  assert.match(await methods(review), /\(n = 120\).*one reviewer \(n = 3\)\. Records were screened in order of predicted relevance.*await a decision \(n = 117\)/s);
+  assert.match(await methods(review), /\(n = 120\).*one reviewer \(n = 3\)\.\n.*await a decision \(n = 117\)/s);
 });

@@ -3,11 +3,13 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
+import { External, idle } from './support/adoption.js';
 import { newKey, type Caller } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { merge, split } from './support/merging.js';
 import { expireDaemons } from './support/mongodb.js';
 import { ranked, screenNext } from './support/ranking.js';
 import { Review } from './support/review.js';
@@ -33,6 +35,8 @@ async function setUp(mode: 'single' | 'dual', count: number, on = daemon) {
   return { review, screening, screen, admin: review.admin, ada: await review.member('reviewer') };
 }
 
+const methods = async ({ admin, path }: Review) => (await admin.get(`${path}/exports/methods.txt`)).text;
+
 test('inclusions come first, the test allows stopping, and every reader agrees on what is set aside', async () => {
   const { review, screening, screen, admin, ada } = await setUp('single', 40), { path } = screening;
   assert.equal((await ranked(screening)).state, 'similarity');
@@ -56,6 +60,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   await body(admin.finish(`${path}/ranking/close`, { body: { baseVersion: 1, recallTarget: '0.55' } }));
   const closed = await ranked(screening);
   assert.deepEqual([closed.closure!.targetMet, closed.closure!.p, closed.closure!.setAside], [true, open.stopping!.p, 18]);
+  assert.deepEqual(closed.stopping, open.stopping); // by the target that it was closed with
   assert.match(closed.methods!, /stopped after 22 of 40 records, when .* at least 55% with 95% confidence \(p = 0\.0361\)\. .*\(n = 18\)/);
   assert.equal((await screening.next(ada)).reason, 'poolEmpty');
   assert.match((await screening.decide(ada, claimed, 'include')).problem.detail, /set aside/);
@@ -76,6 +81,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   const later = await ranked(screening, '?recallTarget=0.55');
   assert.deepEqual([later.records, later.stopping!.pSinceArrival, later.stopping!.canStop], [41, '1', false]);
   assert.deepEqual(await screen(ada, 1), [review.studies.at(-1)]);
+  assert.match(await methods(review), /\(n = 22 of 23\).*\(n = 18\) were set aside\. Records that were added later were also screened \(n = 1\)\.\n/);
 
   const token = `${dataOf(daemon)}/token`, run = (verb: string, ...more: string[]) =>
     ctl(['stage', verb, screening.stage, ...more, '--project', review.project, '--server', daemon.api, '--token-file', token]);
@@ -85,7 +91,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   assert.deepEqual([await setAside(), (await body(admin.get(`${path}/progress`))).studies], [0, 41]);
   assert.equal(await setAside(`?asOf=${asOf}`), 18);
   await ranked(screening);
-  assert.match(run('close-screening', '--force'), /succeeded/);
+  assert.match(run('close-screening', '--force'), /succeeded.*Screening is closed/s);
   assert.match(run('ranking'), /although .* did not indicate a recall of at least 95%/);
   assert.match(run('ranking', '--curve'), /23 +6\n$/);
   await body(admin.finish(`${path}/complete`, { body: {} }));
@@ -119,6 +125,62 @@ test('second votes keep up, and the labels follow corrections, removals, republi
   await until('the new criteria', async () => (await ranked(screening)).closure!.outdated);
   assert.deepEqual(await counts(), [29, 0, 0, 0, 0]);
   await expectFlow(review, { excluded_automatic: 27, dbr_awaiting_screening: 2 });
+  await verified(review);
+});
+
+test('the test and the methods follow merges, splits, an undone import and changes after closing', async () => {
+  const { review, screening, screen, admin, ada } = await setUp('single', 20), { path } = screening;
+  const counts = async () => { const { records, labels, included, undecided, untouched } = await ranked(screening); return [records, labels, included, undecided, untouched]; };
+  const stopping = async () => (await ranked(screening, '?recallTarget=0.55')).stopping!;
+  const seen = await screen(ada, 14), included = review.studies[0]!, excluded = seen.at(-1)!;
+  const unseen = review.studies.filter(study => !seen.includes(study)), before = await stopping();
+  assert.deepEqual([await counts(), before.canStop], [[20, 14, 6, 0, 6], true]);
+
+  await merge(review, included, excluded); // supersedes the only Include
+  assert.deepEqual(await counts(), [19, 13, 6, 1, 6]);
+  await split(review, included);
+  assert.deepEqual([await counts(), await stopping()], [[20, 14, 6, 0, 6], before]);
+
+  const imported = await body(admin.finish(`${review.path}/imports`, { text: 'title\nA later search\n', headers: { 'Content-Type': 'text/csv' } }));
+  assert.deepEqual([await counts(), (await stopping()).canStop], [[21, 14, 6, 0, 7], false]);
+  await body(admin.finish(`${review.path}/imports/${imported.id}/undo`));
+  assert.deepEqual([await counts(), await stopping()], [[20, 14, 6, 0, 6], before]);
+
+  await idle(review);
+  await ranked(screening);
+  await body(admin.finish(`${path}/ranking/close`, { body: { baseVersion: 1, recallTarget: '0.55' } }));
+  assert.match(await methods(review), /relevance, by .*\(n = 6\) were set aside\.\n/);
+  await merge(review, unseen[0]!, unseen[1]!);
+  await body(screening.decide(ada, excluded, 'include', { baseDecision: (await screening.read(ada, excluded)).own!.id }));
+  await expectFlow(review, { duplicates: 1, excluded_automatic: 5 });
+  for (const text of [await methods(review), (await ranked(screening)).methods!])
+    assert.match(text, /\(n = 6\) were set aside\. \[The number set aside is now 5\..*changed from 6 to 7\./);
+
+  await merge(review, included, unseen[2]!);
+  await split(review, included);
+  await expectFlow(review, { excluded_automatic: 4, dbr_awaiting_screening: 1 });
+  assert.deepEqual([await counts(), await screen(ada, 1)], [[19, 14, 7, 0, 4], [unseen[2]]]);
+
+  await body(admin.finish(`${path}/ranking/reopen`, { body: { baseVersion: 2 } }));
+  await body(admin.finish(`${path}/settings`, { body: { baseVersion: 3, order: 'random' } }));
+  assert.match(await methods(review), /in order of predicted relevance.*abstracts\.\n/);
+  await verified(review);
+});
+
+test('adopted votes train the order, but are no evidence for stopping and were not screened by priority', async () => {
+  const review = await Review.create(daemon, 'Trials'), ada = await review.member('reviewer');
+  await review.addStudies(Array.from({ length: 20 }, (_, i) => ({ title: i === 0 || i === 19 ? `Stroke n${i}` : `Knee n${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority', source: 'external' });
+  const external = new External(review, screening.stage);
+  await idle(review);
+  await external.load(['studyId,decision', ...review.studies.slice(0, 15).map((study, i) => `${study},${i === 0 ? 'include' : 'exclude'}`)], `reviewer=${ada.id}`);
+  assert.equal((await ranked(screening)).labels, 0);
+  await external.adopt();
+  const adopted = await ranked(screening);
+  assert.deepEqual([adopted.state, adopted.labels, adopted.notDrawn, adopted.stopping!.p, adopted.methods], ['trained', 15, 15, '1', null]);
+  assert.doesNotMatch(await methods(review), /predicted relevance/);
+  assert.equal(await screenNext(screening, ada, () => true), review.studies[19]);
+  assert.match(await methods(review), /predicted relevance \(n = 1 of 16\)/);
   await verified(review);
 });
 

@@ -8,6 +8,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/flow.h"
 #include "evidenced/domain/kappa.h"
+#include "evidenced/domain/stopping.h"
 
 /* Who did the finished work of one step. */
 struct evd_methods_team {
@@ -16,8 +17,8 @@ struct evd_methods_team {
 };
 
 struct evd_methods_screening {
-    struct evd_text name;  /* empty unless several profiles assess full texts */
-    struct evd_text order; /* sentences about priority screening, if any */
+    struct evd_text name; /* empty unless several profiles assess full texts */
+    struct evd_stopping_report priority;
     bool is_full_text;
     struct evd_methods_team team;
     int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, overruled, adopted;
@@ -53,7 +54,7 @@ struct evd_methods_votes {
     const struct evd_profile_summary *entry; /* NULL: the study is in no stage of the profile */
     const struct evd_rating *ratings;        /* the independent verdicts */
     size_t rating_count;
-    bool is_adopted;
+    bool is_adopted, is_set_aside;
 };
 
 /** Count one study. Only its ratings count while it has no final outcome. What is kept goes to the ratings' arena. */

@@ -36,6 +36,10 @@ struct evd_ranking_row {
 struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, const struct evd_study *study,
                                           struct evd_arena *arena);
 
+/** Sets `label`, `drawn_at`, `is_undecided` and `is_untouched` of a zeroed row from a study's votes. */
+void evd_ranking_row_set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
+                               const struct evd_profile *profile, struct evd_arena *arena);
+
 /** Compares all that can change in one study, except the score. */
 bool evd_ranking_rows_equal(const struct evd_ranking_row *a, const struct evd_ranking_row *b);
 

@@ -39,7 +39,23 @@ struct evd_text evd_stopping_statement(const struct evd_ranking_tally *tally, st
 /** Do the votes that the stage's closure rests on no longer count? False without a closure. */
 bool evd_closure_is_outdated(const struct evd_stage_rules *rules);
 
-/** The stage's sentences for a methods paragraph: its order, and how screening ended. No bytes for random order. */
-struct evd_text evd_stopping_methods(const struct evd_settings_version *settings, struct evd_arena *arena);
+/* How a profile's studies were screened, as they are now. */
+struct evd_stopping_report {
+    const struct evd_screening_closure *closure; /* NULL: screening is open */
+    bool is_outdated;
+    int64_t labels, drawn;
+    int64_t set_aside;
+    int64_t included;     /* among the studies that were there at the closure */
+    int64_t later_labels; /* of the studies added since */
+};
+
+/** Counts one study, given its label and `added_at`. */
+void evd_stopping_report_add(struct evd_stopping_report *report, const struct evd_ranking_row *row);
+
+/**
+ * Sentences for a methods paragraph: the order, how screening ended, and in square brackets what has changed since.
+ * No bytes if no study was drawn by priority and none was set aside.
+ */
+struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena);
 
 #endif

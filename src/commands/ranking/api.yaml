@@ -1,5 +1,5 @@
 queries:
-  recallTarget: The recall that the stopping test is to show, from 0.5 to 0.999. The default is 0.95.
+  recallTarget: The recall that the stopping test is to show, from 0.5 to 0.999. The default is 0.95, or the closure's target while screening is closed.
 
 operations:
   GetRanking:
@@ -50,7 +50,7 @@ types:
       trainedOn: The number of labels behind the stored order.
       curve: Inclusions found against studies screened, at up to 202 points. The labels that were not drawn come first.
       closure: Null unless screening is closed.
-      methods: Sentences for the methods paragraph. Null for random order.
+      methods: Sentences for the methods paragraph. Null for random order, and until a study was screened by priority or set aside.
   recall_point:
     description: The inclusions among the first labels.
     members: {screened: Labels so far., included: Inclusions among them.}

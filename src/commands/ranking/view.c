@@ -24,6 +24,8 @@ static void ranking_read(struct evd_call *call) {
     EVD_WANT(call, RANKING, call->ids.stage, &state->ranking);
     state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     if (state->rules == NULL) return;
+    const struct evd_screening_closure *closure = state->rules->settings->closure;
+    if (target.count == 0 && closure != NULL) state->target_permille = closure->target_permille;
     state->is_current =
         !evd_ranking_is_on(state->rules->settings) || evd_ranking_is_current(call, state->rules, state->ranking);
 }
@@ -78,6 +80,23 @@ static struct evd_closure_view *closure_view_of(const struct evd_stage_rules *ru
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
+static struct evd_text methods_of(const struct evd_stage_rules *rules, const struct evd_ranking_tally *tally,
+                                  struct evd_arena *arena) {
+    const struct evd_screening_closure *closure = rules->settings->closure;
+    struct evd_stopping_report report = {.closure = closure,
+                                         .is_outdated = evd_closure_is_outdated(rules),
+                                         .labels = tally->labels,
+                                         .drawn = tally->drawn,
+                                         .set_aside = tally->untouched,
+                                         .included = tally->included};
+    /* The tally does not count later imports separately. methods.txt does. */
+    if (closure != NULL && tally->added_until > closure->added_until) {
+        report.set_aside = closure->set_aside;
+        report.included = closure->included;
+    }
+    return evd_stopping_methods(&report, arena);
+}
+
 static void ranking_derive(struct evd_call *call) {
     const struct reading *state = call->state;
     const struct evd_ranking *ranking = state->ranking;
@@ -87,8 +106,7 @@ static void ranking_derive(struct evd_call *call) {
                                     .state = evd_name_of(is_on ? EVD_RANKING_STARTING : EVD_RANKING_OFF),
                                     .is_current = state->is_current,
                                     .settings_seq = state->rules->settings->seq,
-                                    .closure = closure_view_of(state->rules, arena),
-                                    .methods = evd_stopping_methods(state->rules->settings, arena)};
+                                    .closure = closure_view_of(state->rules, arena)};
     if (is_on && ranking != NULL && ranking->state.value != EVD_RANKING_STARTING) {
         view.state = ranking->state;
         view.trained_on = ranking->trained_on;
@@ -100,6 +118,7 @@ static void ranking_derive(struct evd_call *call) {
         view.undecided = ranking->tally->undecided;
         view.not_drawn = ranking->tally->labels - ranking->tally->drawn;
         view.stopping = stopping_view_of(ranking->tally, state->target_permille, arena);
+        view.methods = methods_of(state->rules, ranking->tally, arena);
         show_curve(&view, ranking->tally, arena);
     }
     evd_call_receipt(call, &evd_type_ranking_view, &view);

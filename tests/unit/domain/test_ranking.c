@@ -195,8 +195,25 @@ START_TEST(a_recall_target_is_a_short_decimal) {
 }
 END_TEST
 
+START_TEST(the_methods_claim_no_stop_and_no_p_that_does_not_apply) {
+    struct evd_screening_closure closure = {.target_permille = 950, .p = EVD_TEXT("0.01"), .records = 9, .labels = 9};
+    struct evd_stopping_report report = {.closure = &closure, .labels = 9};
+    ck_assert_ptr_null(evd_stopping_methods(&report, &arena).bytes);
+    closure.records = 12;
+    closure.set_aside = report.set_aside = 3;
+    ck_assert_str_eq(evd_text_copy(&arena, evd_stopping_methods(&report, &arena)).bytes,
+                     "Screening stopped after 9 of 12 records, although the statistical stopping criterion of "
+                     "Callaghan and Müller-Hansen (2020) did not apply, because some records had not been available "
+                     "for screening. The unscreened records (n = 3) were set aside.");
+    report.is_outdated = true;
+    ck_assert(evd_text_starts_with(evd_stopping_methods(&report, &arena), EVD_TEXT("[Priority screening was stopped")));
+    evd_arena_done(&arena);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: ranking", terms_are_words_and_word_pairs_in_any_script,
               the_model_ranks_by_the_query_and_then_by_the_labels, a_label_is_the_settled_outcome_or_else_any_include,
               started_studies_come_first_in_an_order_that_hides_their_votes,
               the_stopping_test_gives_the_reference_values,
-              only_labels_drawn_from_the_present_population_allow_stopping, a_recall_target_is_a_short_decimal)
+              only_labels_drawn_from_the_present_population_allow_stopping, a_recall_target_is_a_short_decimal,
+              the_methods_claim_no_stop_and_no_p_that_does_not_apply)
