@@ -62,7 +62,7 @@ START_TEST(a_deletion_erases_one_project_in_bounded_steps_after_a_restart) {
     free(studies);
     operations_finish(&house);
     size_t kept_count = count_all(kept), listed = count_in(EVD_IN_OWN_PROJECT, evd_uuid_nil());
-    size_t members = count_in(EVD_IN_MEMBERSHIP, house.project);
+    size_t members = count_in(EVD_IN_MEMBERSHIP, house.project), known = count_in(EVD_IN_KNOWN_PROJECT, evd_uuid_nil());
     ck_assert_uint_eq(count_in(EVD_IN_STUDY, house.project), 302);
 
     run(&evd_command_set_enrolment, house.project, "{\"enrolled\":false}");
@@ -74,7 +74,7 @@ START_TEST(a_deletion_erases_one_project_in_bounded_steps_after_a_restart) {
     ck_assert_uint_eq(count_all(house.project), 0);
     ck_assert_uint_eq(count_all(kept), kept_count);
     ck_assert_uint_eq(count_in(EVD_IN_OWN_PROJECT, evd_uuid_nil()), listed - members);
-    ck_assert_uint_eq(count_in(EVD_IN_KNOWN_PROJECT, evd_uuid_nil()), 1);
+    ck_assert_uint_eq(count_in(EVD_IN_KNOWN_PROJECT, evd_uuid_nil()), known - 1);
     ck_assert_uint_eq(count_in(EVD_IN_OPEN_OPERATION, evd_uuid_nil()), 0);
 
     /* A job that listed the project earlier would store that it has nothing to do there. */
