@@ -133,6 +133,8 @@ tags:
     description: The PRISMA 2020 flow, and agreement between reviewers.
   - name: Screening
     description: Profiles, votes, collective outcomes and adjudication.
+  - name: Tags
+    description: Members' private or shared labels on studies. See docs/api/studies.md.
 paths:
   /v1/projects:
     post:
@@ -6233,8 +6235,9 @@ paths:
         - Studies
       summary: List the studies
       description: |-
-        The order is arbitrary but stable. When filtered by `stage` and `state`, a page may be short or empty and still have a
-        `next` cursor.
+        Without parameters, or with `stage` and `state`, the order is arbitrary but stable. With any other filter it is that of `sort`.
+        Filters combine, and `state` goes with `stage` alone. A filtered page may be short or empty and still have a `next` cursor.
+        See docs/api/studies.md.
 
         Any role in the project may do this.
       parameters:
@@ -6243,6 +6246,83 @@ paths:
         - $ref: "#/components/parameters/Cursor"
         - $ref: "#/components/parameters/PoolStage"
         - $ref: "#/components/parameters/PoolState"
+        - name: outcome
+          in: query
+          description: Only studies with this screening outcome in `stage`. For administrators and reconcilers.
+          schema:
+            type: string
+            enum:
+              - Pending
+              - Included
+              - Excluded
+              - Conflict
+        - name: vote
+          in: query
+          description: Only studies on which the caller's vote in `stage` is this.
+          schema:
+            type: string
+            enum:
+              - include
+              - maybe
+              - exclude
+              - none
+        - name: gold
+          in: query
+          description: Only studies whose gold on the form of `stage` is in this state; `any` is every state. Not for those who
+            only review or observe.
+          schema:
+            type: string
+            enum:
+              - none
+              - any
+              - current
+              - outdated
+              - queried
+        - name: tag
+          in: query
+          description: Only studies on which the caller sees this tag.
+          schema:
+            type: string
+        - name: import
+          in: query
+          description: Only studies with a record from this import.
+          schema:
+            type: string
+            format: uuid
+        - name: removed
+          in: query
+          description: List the removed studies instead of the others. Merged ones are in neither list.
+          schema:
+            type: boolean
+            default: false
+        - name: q
+          in: query
+          description: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
+          schema:
+            type: string
+        - name: sort
+          in: query
+          description: The order; `title` by default. Titles and authors are compared by their first 64 bytes, without case,
+            accents and punctuation.
+          schema:
+            type: string
+            enum:
+              - title
+              - author
+              - year
+              - added
+        - name: descending
+          in: query
+          description: Reverse the order.
+          schema:
+            type: boolean
+            default: false
+        - name: details
+          in: query
+          description: Add `stages` and `tags` to each study.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -6333,6 +6413,12 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Study"
+        - name: details
+          in: query
+          description: Add `stages` and `tags`.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -8983,8 +9069,8 @@ paths:
         - $ref: "#/components/parameters/Project"
         - name: q
           in: query
-          description: A study id, custom id, DOI, PMID or OpenAlex id, or whole words of the title and authors. Without it the
-            list is empty.
+          description: A study id, custom id, DOI, PMID or OpenAlex id, or whole words of the title, authors, keywords and
+            abstract. Without it the list is empty.
           schema:
             type: string
         - $ref: "#/components/parameters/Limit"
@@ -9872,6 +9958,376 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportMissingFullTexts
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/tags:
+    post:
+      operationId: addTag
+      tags:
+        - Tags
+      summary: Tag a study
+      description: |-
+        Adds the caller's tag, or changes whether it is shared. Names are trimmed, and the case of A to Z is ignored.
+        An observer cannot share a tag. The study's version does not change.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddTagRequest"
+            example:
+              name: Check the dose
+              shared: false
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TagReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: AddTag
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: getStudyTags
+      tags:
+        - Tags
+      summary: Read a study's tags
+      description: |-
+        The caller's tags, and the shared tags of others unless blinding hides them. Includes the tags of studies merged into this one.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TagList"
+              example:
+                tags:
+                  - name: Check the dose
+                    shared: true
+                    own: true
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetStudyTags
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/tags/remove:
+    post:
+      operationId: removeTag
+      tags:
+        - Tags
+      summary: Remove one's tag from a study
+      description: |-
+        Also removes it from the studies that were merged into this one. Succeeds if the caller has no such tag.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RemoveTagRequest"
+            example:
+              name: Check the dose
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TagReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RemoveTag
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/tags:
+    get:
+      operationId: getProjectTags
+      tags:
+        - Tags
+      summary: List the tag names in use
+      description: |-
+        The names of the caller's tags. Administrators and reconcilers also get the names that others share.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TagList"
+              example:
+                tags:
+                  - name: Check the dose
+                    shared: true
+                    own: true
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProjectTags
       x-capability: read
       x-outcomes:
         - RetryableConflict
@@ -30465,6 +30921,23 @@ components:
             - "null"
           description: Add what can be added and report the rest, instead of all or nothing.
       additionalProperties: false
+    AddTagRequest:
+      type: object
+      description: The tag to add.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The tag's name.
+        shared:
+          type:
+            - boolean
+            - "null"
+          description: Show it to the other members. By default only its author sees it.
+      additionalProperties: false
     AddressRequest:
       type: object
       description: A mail address.
@@ -34676,6 +35149,7 @@ components:
         - `ambiguousMatch`: Several studies share this identifier, and a title is needed to choose between them.
         - `sharedIdentifier`: A study with a different title has the same identifier, so this record is a separate study.
         - `tooManyHolders`: The limit of 2,000 studies that share one identifier is reached.
+        - `tooManyTags`: The limits are 500 tags on a study and 500 tag names for one member.
         - `studyLocked`: A bulk update has locked this study, so it was not changed. Repeat this when the update has finished.
         - `customIdOfAnother`: Another study has this customId, and another DOI or PMID.
         - `notSettled`: This import is still running.
@@ -34847,6 +35321,7 @@ components:
         - ambiguousMatch
         - sharedIdentifier
         - tooManyHolders
+        - tooManyTags
         - studyLocked
         - customIdOfAnother
         - notSettled
@@ -41785,6 +42260,18 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: As the administrator gave it.
+    RemoveTagRequest:
+      type: object
+      description: The tag to remove.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The tag's name.
+      additionalProperties: false
     RenameRequest:
       type: object
       description: The new name.
@@ -44400,6 +44887,9 @@ components:
           maxLength: 200
           x-max-bytes: 200
           description: The `cursor` of the next page; null on the last.
+        indexing:
+          type: boolean
+          description: The index is catching up, so some matches may be missing.
     StudyReceipt:
       type: object
       description: The updated study.
@@ -44590,6 +45080,26 @@ components:
           x-max-bytes: 20000
           description: Keywords, separated by semicolons.
       additionalProperties: false
+    StudyStageView:
+      type: object
+      description: Where a study stands in one stage.
+      required:
+        - stageId
+        - position
+      properties:
+        stageId:
+          type: string
+          format: uuid
+          description: The stage.
+        position:
+          type: string
+          maxLength: 20
+          x-max-bytes: 20
+          description: "`open`, `notOpened` (no batch names it yet), `notRetrieved`, `waiting` or `excluded` (in an earlier
+            stage), or `gone`."
+        hasGold:
+          type: boolean
+          description: The stage's form has gold. Absent for a caller who may not read it.
     StudyView:
       type: object
       description: A study.
@@ -44740,6 +45250,64 @@ components:
         presence:
           $ref: "#/components/schemas/PresenceView"
           description: Who is on the study now. Left out when nobody is.
+        stages:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/StudyStageView"
+          description: With `details`. Only administrators and reconcilers get the stages that the study is not in.
+        tags:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/TagView"
+          description: "With `details`: the tags that the caller sees."
+    TagList:
+      type: object
+      description: Tags, sorted by name.
+      required:
+        - tags
+      properties:
+        tags:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/TagView"
+          description: The tags.
+    TagReceipt:
+      type: object
+      description: The tags were stored.
+      required:
+        - commandId
+        - stamp
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+    TagView:
+      type: object
+      description: A tag. Tags of several members with one name are shown once.
+      required:
+        - name
+        - shared
+        - own
+      properties:
+        name:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The tag's name.
+        shared:
+          type: boolean
+          description: For the caller's tag, whether the caller shares it; otherwise true.
+        own:
+          type: boolean
+          description: The caller has this tag.
     TakeOverDraftRequest:
       type: object
       description: The new holder and the lease generation it saw.
@@ -45890,7 +46458,7 @@ components:
     PoolStage:
       name: stage
       in: query
-      description: Only studies in this stage's pool. Requires `state`.
+      description: Only studies in this stage.
       schema:
         type: string
         format: uuid

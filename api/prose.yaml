@@ -115,7 +115,7 @@ parameters:
 queries:
   limit: Maximum number of items on the page.
   cursor: The opaque `next` value of the previous page.
-  stage: Only studies in this stage's pool. Requires `state`.
+  stage: Only studies in this stage.
   state: Only studies in this state. Requires `stage`.
   dryRun: "`true`: validate without changing anything."
   skipRefused: "`true`: skip and list refused rows. Otherwise one refused row fails the import."

@@ -62,25 +62,31 @@ static void add_text(struct term_set *set, struct evd_text text, struct evd_aren
     }
 }
 
-static struct evd_texts terms_of(struct evd_text first, struct evd_text second, struct evd_arena *arena) {
+static struct evd_texts terms_of(const struct evd_text *texts, size_t count, struct evd_arena *arena) {
     struct term_set set = {.count = 0};
-    add_text(&set, first, arena);
-    add_text(&set, second, arena);
+    for (size_t i = 0; i < count; i++)
+        add_text(&set, texts[i], arena);
     return (struct evd_texts){evd_arena_copy(arena, set.items, set.count * sizeof *set.items), set.count};
 }
 
 struct evd_texts evd_search_terms(struct evd_text text, struct evd_arena *arena) {
-    return terms_of(text, EVD_TEXT(""), arena);
+    return terms_of(&text, 1, arena);
 }
 
 struct evd_texts evd_search_terms_of(const struct evd_study *study, struct evd_arena *arena) {
     if (!evd_study_is_there(study)) return (struct evd_texts){0};
-    return terms_of(study->title, study->authors, arena);
+    const struct evd_text texts[] = {study->title, study->authors, study->keywords, study->abstract};
+    return terms_of(texts, sizeof texts / sizeof *texts, arena);
 }
 
 bool evd_search_terms_may_differ(const struct evd_study *before, const struct evd_study *after) {
     return !evd_study_is_there(before) || !evd_study_is_there(after) || !evd_text_equal(before->title, after->title) ||
-           !evd_text_equal(before->authors, after->authors);
+           !evd_text_equal(before->authors, after->authors) || !evd_text_equal(before->keywords, after->keywords) ||
+           !evd_text_equal(before->abstract, after->abstract);
+}
+
+bool evd_search_is_backfilled(const struct evd_search_backfill *backfill) {
+    return backfill != NULL && backfill->is_done && backfill->has_abstracts;
 }
 
 bool evd_search_matches(struct evd_texts terms, struct evd_texts query) {

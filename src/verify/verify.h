@@ -68,6 +68,7 @@ extern const struct evd_verify_part evd_verify_sweeps, evd_verify_inbox, evd_ver
     evd_verify_rankings;
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
+extern const struct evd_verify_part evd_verify_listings, evd_verify_tags;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

@@ -9,7 +9,7 @@ static void search_read(struct evd_call *call, struct evd_verification *verifica
     size_t waiting = 1;
     EVD_WANT(call, SEARCH_BACKFILL, call->ids.project, &backfill);
     evd_reader_fetch(call);
-    if (backfill != NULL && backfill->is_done) evd_reader_scan(call, &scan, &backlog, &waiting);
+    if (evd_search_is_backfilled(backfill)) evd_reader_scan(call, &scan, &backlog, &waiting);
     if (waiting > 0) {
         EVD_CALL_STATE(call, evd_verify_page)->ends = true;
         return;

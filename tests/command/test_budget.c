@@ -180,6 +180,21 @@ static void pin_studies(void) {
     reply_done(&added);
 }
 
+static void pin_tags(void) {
+    struct evd_ids ids = {.project = house.project, .study = house.study};
+    struct reply reply = pin(&evd_command_add_tag, ids, person(1), "{\"name\":\"T\"}",
+                             "get membership 1\nget commandLedger 1\nget study 1\nget studyTags 1\nget tagNames 1\n"
+                             "insert commandLedger 1\ninsert studyTags 1\ninsert tagNames 1\n");
+    reply_done(&reply);
+    pin_view(&evd_command_get_study_tags, ids, person(1),
+             "get membership 1\nget study 1\nget studyTags 1\n" ONE_STAGE "get form 1\n");
+    pin_view(&evd_command_get_project_tags, ids, person(1), "get membership 1\nscan tagNames 1\n");
+    reply = pin(&evd_command_remove_tag, ids, person(1), "{\"name\":\"T\"}",
+                "get membership 1\nget commandLedger 1\nget study 1\nget studyTags 1\nget tagNames 1\n"
+                "insert commandLedger 1\nreplace studyTags 1\nreplace tagNames 1\n");
+    reply_done(&reply);
+}
+
 static struct reply pin_on_session(const struct evd_command *command, char *body, const char *expected) {
     struct reply reply = pin(command, session_ids(&house), person(1), body, expected);
     free(body);
@@ -604,6 +619,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_projects();
     pin_forms_and_stages();
     pin_studies();
+    pin_tags();
     pin_sessions();
     pin_fix_and_upgrade();
     pin_exposures();

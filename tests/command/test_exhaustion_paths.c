@@ -107,6 +107,10 @@ static void set_up(void) {
     ids.study = house.other_study;
     ask_for(&evd_command_correct_study, ids, house.admin, 100,
             "{\"metadataVersion\":0,\"set\":{\"title\":\"Better\"}}");
+    ask_for(&evd_command_add_tag, ids, house.admin, 977001, "{\"name\":\"T\"}");
+    view(&evd_command_get_study_tags, ids, house.admin);
+    view(&evd_command_get_project_tags, ids, house.admin);
+    ask_for(&evd_command_remove_tag, ids, house.admin, 977002, "{\"name\":\"T\"}");
 }
 
 /* One more version of reviewer 1's session in the house's form: its id, in place of the one before. */

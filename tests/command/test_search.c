@@ -6,7 +6,7 @@
 #include "evidenced/domain/search.h"
 #include "evidenced/runtime/job.h"
 
-extern const struct evd_job evd_job_index_studies;
+extern const struct evd_job evd_job_index_studies, evd_job_update_listings;
 
 static struct house house;
 static struct evd_arena arena;
@@ -20,16 +20,20 @@ static void count_entries(void *self, const char *call, evd_collection in, size_
     if (in == EVD_IN_SEARCH_ENTRY) entries_read += records;
 }
 
-static void run_indexer(void) {
-    house.clock.wall_ms += 2000;
+static void run_job(const struct evd_job *periodic, int64_t after_ms) {
+    house.clock.wall_ms += after_ms;
     for (struct evd_job_run run = {.again = true}; run.again;) {
-        struct asked *job = asked_new(&house, evd_job_index_studies.command, ids, house.admin, command_id(0), NULL);
+        struct asked *job = asked_new(&house, periodic->command, ids, house.admin, command_id(0), NULL);
         asked_call(job)->request = &run;
         asked_go(job);
         struct reply reply = asked_end(job);
         ck_assert_int_eq(reply.code, EVD_OK);
         reply_done(&reply);
     }
+}
+
+static void run_indexer(void) {
+    run_job(&evd_job_index_studies, 2000);
 }
 
 /* Takes `body`. */
@@ -184,6 +188,25 @@ START_TEST(pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads) {
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: search", only_an_identifier_finds_a_merged_study,
-              words_match_whatever_their_case_accents_and_markup, identifiers_come_first_and_corrections_show_at_once,
+START_TEST(the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss) {
+    begin();
+    add_numbered(0, 1);
+    ck_assert_uint_eq(search("n0", 1), 1);
+    house.clock.wall_ms++; /* verify leaves out the studies with the newest stamp */
+    add_numbered(1, 2);
+    run_job(&evd_job_update_listings, 3000);
+    for (int is_final = 0; is_final < 2; is_final++) {
+        behind_lose(&house, EVD_IN_STUDY_LISTING, ids.study);
+        run_job(&evd_job_update_listings, (int64_t)11 * 60 * 1000);
+        struct streamed report = ask_streamed(&house, &evd_command_verify_project, ids, house.admin, 2);
+        ck_assert_int_eq(strstr(report.bytes, "the filters and sort keys") != NULL, is_final);
+        streamed_done(&report);
+    }
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: search", the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss,
+              only_an_identifier_finds_a_merged_study, words_match_whatever_their_case_accents_and_markup,
+              identifiers_come_first_and_corrections_show_at_once,
               pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads)

@@ -69,10 +69,9 @@ async function importSearches(page: Page) {
     if (index === searches.files.length - 1) await look(page, 'import', 760);
     await click(page, `Import ${records} records`);
     await card(page, 'Finished').waitFor();
+    await sees(page, /Merged 0/);
   }
   await visit(page, 'Duplicates');
-  await click(page, 'Find duplicates');
-  await sees(page, /Merged 0/);
   if (searches.hasDoubtfulPair) {
     await sees(page, 'Record A');
     await look(page, 'duplicates', 760);

@@ -30,6 +30,7 @@ async function world(roles: Schemas['Role'][], colleague: (typeof colleagues)[nu
   await until('the search index', async () => !(await read(review, '/search?q=aspirin')).indexing);
   const viewer = await review.member(...roles), other = await review.member('reviewer'), study = review.studies[0]!;
   await body(screening.decide(other, study, colleague === 'excludes' ? 'exclude' : 'include'));
+  if (colleague === 'excludes') await body(other.post(`${path}/studies/${study}/tags`, { name: 'Remark' }));
   const saved = colleague === 'includes and completes' ? await body(other.post(`${review.session()}/complete`, review.body({ randomised: false }))) : {};
   const { publishedVersionId } = await body(admin.get(`${path}/profiles/${screening.profile}`));
   const ids: Record<string, string> = { project: review.project, study, form: form.id, stage: screening.stage, profile: screening.profile,
@@ -40,7 +41,8 @@ async function world(roles: Schemas['Role'][], colleague: (typeof colleagues)[nu
 /** Each GET route of a project, plain and with the parameters that select other content. */
 function* urls(ids: Record<string, string>): Generator<[name: string, url: string]> {
   const states = ['untouched', 'inProgress', 'ready'].map(state => `stage=${ids['stage']}&state=${state}`);
-  const queries: Record<string, string[]> = { listStudies: states, searchStudies: ['q=aspirin'], streamEvents: [`study=${ids['study']}`] };
+  const selections = ['vote=none', 'outcome=Pending', 'outcome=Excluded', 'gold=none', 'tag=Remark'].map(filter => `stage=${ids['stage']}&${filter}&details=true`);
+  const queries: Record<string, string[]> = { listStudies: [...states, ...selections], getStudy: ['details=true'], searchStudies: ['q=aspirin'], streamEvents: [`study=${ids['study']}`] };
   for (const { path, method, operation } of operations) {
     if (method !== 'get' || !path.startsWith('/v1/projects/{project}')) continue;
     const url = path.replace(/\{(\w+)\}/g, (_, name: string) => ids[`${path.split('/')[4]}/${name}`] ?? ids[name] ?? newKey());

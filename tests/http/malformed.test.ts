@@ -134,9 +134,9 @@ test('a page\'s limit is from 1 to 500, and its cursor one the list gave', async
 test('a query parameter that is not taken, or goes with one that is missing, is named', async () => {
   const wrong: [string, string][] = [
     ['', 'limit=1'], [`/studies/${review.studies[0]}`, 'cursor=00'], ['/forms', 'stage=x'], ['/studies', 'Limit=1'], ['/studies', 'offset=1'],
-    ['/studies', 'stage=x&state=ready'], ['/studies', 'state=ready'], ['/studies', `stage=${review.stage}`], ['/studies', `stage=${review.stage}&state=done`],
+    ['/studies', 'stage=x&state=ready'], ['/studies', 'state=ready'], ['/studies', 'outcome=Included'], ['/studies', `stage=${review.stage}&state=done`],
   ];
-  const named = ['limit', 'cursor', 'stage', 'Limit', 'offset', 'stage', 'state', 'state', 'state'];
+  const named = ['limit', 'cursor', 'stage', 'Limit', 'offset', 'stage', 'state', 'outcome', 'state'];
   for (const [at, [path, query]] of wrong.entries())
     assert.equal((await ada.refused('Malformed', 'GET', `${review.path}${path}?${query}`))['parameter'], named[at], query);
 });

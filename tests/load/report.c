@@ -69,6 +69,8 @@ static const struct target {
                {"command-scale-complete", "time relative to 1,000 studies", RATIO, false, 1.2},
                {"progress-scale", "time relative to 1,000 studies", RATIO, false, 1.2},
                {"progress-scale-used", "time relative to 1,000 studies", RATIO, false, 1.2},
+               {"list-scale", "time relative to 1,000 studies", RATIO, false, 1.3},
+               {"list-scale-used", "time relative to 1,000 studies", RATIO, false, 1.3},
                {"save-streams", "throughput relative to no streams", RATIO, true, 0.90},
                {"publish-scale", "time relative to 1,000 studies", RATIO, false, 1.2},
                {"bulk-10000", "throughput relative to the baseline", RATIO, true, 0.17},

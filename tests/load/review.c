@@ -1,6 +1,7 @@
 /*
- * The rows next-32, next-scale, next-scale-used, command-scale, decide-10 and publish-scale. They share a project of
- * 1,000 studies and one of BENCH_REVIEW_SCALE (100,000), each with a screening stage and an extraction stage.
+ * The rows next-32, next-scale, next-scale-used, list-scale, command-scale, decide-10 and publish-scale. They share a
+ * project of 1,000 studies and one of BENCH_REVIEW_SCALE (100,000), each with a screening stage and an extraction
+ * stage.
  */
 #include "connection.h"
 #include "inside.h"
@@ -262,6 +263,36 @@ static void measure_progress(const struct bench_setting *setting, const char *na
     bench_fleet_free(fleets[1]);
 }
 
+static void await_listings(const struct project *project, const char *query) {
+    enum { SETTLED_SECONDS = 6 }; /* the first pass's lag and two periods of its job */
+    for (bool is_indexing = true; is_indexing;) {
+        json_t *page = request(project, query, "", "", NULL);
+        is_indexing = json_is_true(json_object_get(page, "indexing"));
+        json_decref(page);
+        (void)sleep(is_indexing ? 1 : SETTLED_SECONDS);
+    }
+}
+
+/* A page of the undecided studies, of which a used project has few. */
+static void measure_list(const struct bench_setting *setting, const char *name, const struct project projects[2]) {
+    char query[128], paths[2][BENCH_PATH_BYTES];
+    struct bench_fleet *fleets[2];
+    struct bench_side sides[2];
+    struct bench_result results[BENCH_SIDES];
+    if (!bench_wants(setting, name)) return;
+    for (size_t i = 0; i < 2; i++) {
+        (void)snprintf(query, sizeof query, "studies?stage=%.36s&outcome=Pending&details=true", projects[i].screening);
+        await_listings(&projects[i], query);
+        (void)snprintf(paths[i], sizeof paths[i], "%s/%s", projects[i].path, query);
+        fleets[i] = bench_fleet_new(projects[i].asker.self, 1, bench_readers(paths[i], 200));
+        sides[i] = bench_fleet_side(fleets[i]);
+    }
+    bench_compare(sides, 2, setting->rounds, setting->seconds, results);
+    bench_row(name, 1e6 / results[1].round.rate, "us", 1e6 / results[0].round.rate, 1 / results[1].ratio, NAN);
+    bench_fleet_free(fleets[0]);
+    bench_fleet_free(fleets[1]);
+}
+
 /* Through Next, which leaves deleted index entries in long runs. */
 static void use_up(struct project *project, unsigned studies) {
     struct team *team = team_new(project, CLIENTS);
@@ -323,7 +354,7 @@ void bench_review(const struct bench_setting *setting) {
     const char *scale = getenv("BENCH_REVIEW_SCALE");
     unsigned size = scale == NULL ? LARGE : (unsigned)strtoul(scale, NULL, 10);
     bool scales = bench_wants(setting, "next-scale-used"), publishes = bench_wants(setting, "publish-scale");
-    scales |= bench_wants(setting, "progress-scale-used");
+    scales |= bench_wants(setting, "progress-scale-used") || bench_wants(setting, "list-scale-used");
     bool commands = bench_wants(setting, "command-scale");
     char directory[BENCH_DIRECTORY_BYTES + 16];
     if (!commands && !scales && !publishes && !bench_wants(setting, "next-32") && !bench_wants(setting, "decide-10"))
@@ -337,6 +368,7 @@ void bench_review(const struct bench_setting *setting) {
     struct project projects[] = {project_of(bench_http_asker(process), SMALL),
                                  project_of(bench_http_asker(process), size)};
     measure_progress(setting, "progress-scale", projects);
+    measure_list(setting, "list-scale", projects);
     measure_throughput(setting, inside, &projects[1], false);
     if (scales || commands) measure_next_scale(setting, "next-scale", projects);
     if (commands) {
@@ -349,6 +381,7 @@ void bench_review(const struct bench_setting *setting) {
         measure_next_scale(setting, "next-scale-used", projects);
         use_up(&projects[0], projects[0].decided + CLIENTS); /* so that both responses list the same reviewers */
         measure_progress(setting, "progress-scale-used", projects);
+        measure_list(setting, "list-scale-used", projects);
     }
     if (publishes) measure_publications(projects);
     free(projects[0].studies);

@@ -30,9 +30,10 @@ import { ExtractPage } from './review/extract';
 import { InboxPage } from './review/inbox';
 import { NextPage } from './review/next';
 import { ScreenPage } from './review/screen';
-import { StudiesPage, StudyPage } from './review/studies';
 import { WorkPage } from './review/work';
 import { MyVotesPage } from './screening/my-votes';
+import { IncludedPage, StudiesPage } from './studies/studies-page';
+import { StudyPage } from './studies/study-page';
 
 export type PageProps = { stage: Schemas['StageView']; study: string; id: string };
 
@@ -80,6 +81,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
       { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ['admin'] },
       { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
+      { path: 'included', page: IncludedPage, label: 'Included' },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
     ],
   },

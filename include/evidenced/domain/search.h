@@ -4,7 +4,7 @@
 
 #include "evidenced/records/dictionary.h"
 
-enum { EVD_SEARCH_TERMS = 500, EVD_SEARCH_TERM_BYTES = 64 };
+enum { EVD_SEARCH_TERMS = 1500, EVD_SEARCH_TERM_BYTES = 64 };
 
 /**
  * The first EVD_SEARCH_TERMS distinct words, normalised as by evd_title_key and without a few stop words. In Chinese,
@@ -12,7 +12,7 @@ enum { EVD_SEARCH_TERMS = 500, EVD_SEARCH_TERM_BYTES = 64 };
  */
 struct evd_texts evd_search_terms(struct evd_text text, struct evd_arena *arena);
 
-/** The terms of the title and authors; none for a study that is NULL or removed. */
+/** The terms of the title, authors, keywords and abstract; none for a study that is NULL or removed. */
 struct evd_texts evd_search_terms_of(const struct evd_study *study, struct evd_arena *arena);
 
 /** A cheap test of whether a change to a study can change its terms. Either may be NULL. */
@@ -23,5 +23,8 @@ bool evd_search_matches(struct evd_texts terms, struct evd_texts query);
 
 /** Does the entry hold exactly these terms? NULL holds none. */
 bool evd_search_entry_holds(const struct evd_search_entry *entry, struct evd_texts terms);
+
+/** Have all older studies been indexed, with their abstracts? NULL: no. */
+bool evd_search_is_backfilled(const struct evd_search_backfill *backfill);
 
 #endif

@@ -54,6 +54,7 @@ enum evd_write_scope {
     EVD_WRITES_FILES,       /* files and their Study; it takes no lane, so that an upload delays no Save */
     EVD_WRITES_DEFINITIONS, /* what an administrator sets up */
     EVD_WRITES_LOCKS,       /* the home map, or a Study's lock token */
+    EVD_WRITES_TAGS,        /* a study's tags and their author's names; never a Study */
     EVD_WRITES_INSTANCES    /* what the fleet keeps of itself, and nothing else: the fleet cannot forbid it */
 };
 

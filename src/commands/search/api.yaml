@@ -1,5 +1,5 @@
 queries:
-  q: A study id, custom id, DOI, PMID or OpenAlex id, or whole words of the title and authors. Without it the list is empty.
+  q: A study id, custom id, DOI, PMID or OpenAlex id, or whole words of the title, authors, keywords and abstract. Without it the list is empty.
 
 operations:
   SearchStudies:

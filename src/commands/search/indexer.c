@@ -61,6 +61,8 @@ static void index_read(struct evd_call *call) {
     EVD_WANT(call, SEARCH_BACKFILL, call->ids.project, &stored);
     evd_reader_fetch(call);
     if (stored != NULL) state->backfill = *stored;
+    if (!state->backfill.has_abstracts)
+        state->backfill = (struct evd_search_backfill){.base = state->backfill.base, .has_abstracts = true};
     state->backfill.base.id = call->ids.project;
     state->backlog = backlog_end(call, false);
     if (state->backlog != NULL)

@@ -6,6 +6,7 @@
  * Studies that still wait for the indexer are matched directly.
  */
 #include "evidenced/domain/search.h"
+#include "commands/search/search.h"
 #include "commands/support.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/study_fields.h"
@@ -16,7 +17,7 @@
 enum { QUERY_BYTES = 1000, SCANS = 24, SCAN_ENTRIES = 100, BACKLOG_RECORDS = 50, BACKLOG_STUDIES = 500 };
 enum { BY_IDENTIFIER, BY_WORDS }; /* the cursor's value */
 
-static const struct evd_parameter query_parameter = {.name = "q", .kind = EVD_PARAMETER_TEXT, .max = QUERY_BYTES};
+const struct evd_parameter evd_parameter_search = {.name = "q", .kind = EVD_PARAMETER_TEXT, .max = QUERY_BYTES};
 static const struct evd_page_order order = {.index = EVD_INDEX_search_terms, .count = 1, .kinds = {EVD_VALUE_I64}};
 
 struct search {
@@ -84,10 +85,13 @@ static void match_backlog(struct evd_call *call, struct search *search) {
                 EVD_WANT(call, STUDY, backlog[taken]->studies.items[i], &studies[count++]);
     EVD_WANT(call, SEARCH_BACKFILL, call->ids.project, &backfill);
     evd_reader_fetch(call);
-    search->indexing = taken < records || records == BACKLOG_RECORDS || backfill == NULL || !backfill->is_done;
-    for (size_t i = 0; i < count; i++)
+    search->indexing = taken < records || records == BACKLOG_RECORDS || !evd_search_is_backfilled(backfill);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
         if (evd_search_matches(evd_search_terms_of(studies[i], evd_call_arena(call)), search->terms))
             add_match(search, BY_WORDS, studies[i]->base.id);
+        evd_arena_rewind(evd_call_arena(call), mark);
+    }
 }
 
 /* Ids are hashes, so the distance that a full scan covers shows how rare its term is. */
@@ -141,17 +145,16 @@ static void match_words(struct evd_call *call, struct search *search) {
         matches->count--;
 }
 
-static struct evd_outcome search_parse(struct evd_call *call) {
+struct evd_outcome evd_search_check(struct evd_call *call) {
     return evd_page_check(call, &order);
 }
 
-static void search_read(struct evd_call *call) {
+static void find(struct evd_call *call, struct search *search) {
     enum {
         MAX_MATCHES = 1 + EVD_STUDY_IDENTIFIERS * (EVD_LIMIT_IDENTITY_HOLDERS + EVD_LIMIT_SECONDARY_HOLDERS + 1) +
                       BACKLOG_STUDIES + SCANS * SCAN_ENTRIES
     };
-    struct search *search = EVD_CALL_STATE(call, search);
-    struct evd_argument query = evd_call_argument(call, &query_parameter);
+    struct evd_argument query = evd_call_argument(call, &evd_parameter_search);
     if (query.count == 0) return;
     search->terms = evd_search_terms(query.texts[0], evd_call_arena(call));
     search->matches.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, MAX_MATCHES);
@@ -166,16 +169,31 @@ static void search_read(struct evd_call *call) {
         search->position.id = search->matches.items[call->page.limit - 1];
         search->position.values[0].i64 = call->page.limit <= search->by_identifier ? BY_IDENTIFIER : BY_WORDS;
     }
+}
+
+static struct evd_text next_of(struct evd_call *call, const struct search *search) {
+    const struct evd_record last = {.id = search->position.id}, *records = &last;
+    const struct evd_page_scan end = {.order = &order, .records = &records, .count = 1, .more = search->more};
+    return evd_page_next(call, &end, search->position.values);
+}
+
+struct evd_found_studies evd_search_read(struct evd_call *call) {
+    struct search *search = EVD_NEW(evd_call_arena(call), struct search);
+    find(call, search);
+    return (struct evd_found_studies){
+        .ids = search->matches, .next = next_of(call, search), .indexing = search->indexing};
+}
+
+static void search_read(struct evd_call *call) {
+    struct search *search = EVD_CALL_STATE(call, search);
+    find(call, search);
     for (size_t i = 0; i < search->matches.count; i++)
         EVD_WANT(call, STUDY, search->matches.items[i], &search->studies[i]);
 }
 
 static void search_derive(struct evd_call *call) {
     const struct search *search = call->state;
-    const struct evd_record last = {.id = search->position.id}, *records = &last;
-    const struct evd_page_scan end = {.order = &order, .records = &records, .count = 1, .more = search->more};
-    struct evd_search_page page = {.next = evd_page_next(call, &end, search->position.values),
-                                   .indexing = search->indexing};
+    struct evd_search_page page = {.next = next_of(call, search), .indexing = search->indexing};
     page.items.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_search_hit, search->matches.count);
     for (size_t i = 0; i < search->matches.count; i++) {
         const struct evd_study *study = search->studies[i];
@@ -201,8 +219,8 @@ const struct evd_command evd_command_search_studies = {
     EVD_VIEW("SearchStudies", "/v1/projects/{project}/search", EVD_CAN_READ),
     .operator_may = true,
     .answer = &evd_type_search_page,
-    .query = EVD_QUERY(&query_parameter, EVD_PAGE_PARAMETERS),
-    .parse = search_parse,
+    .query = EVD_QUERY(&evd_parameter_search, EVD_PAGE_PARAMETERS),
+    .parse = evd_search_check,
     .read = search_read,
     .derive = search_derive,
 };

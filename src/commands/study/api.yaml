@@ -16,8 +16,20 @@ operations:
     tag: Studies
     summary: List the studies
     description: |
-      The order is arbitrary but stable. When filtered by `stage` and `state`, a page may be short or empty and still have a
-      `next` cursor.
+      Without parameters, or with `stage` and `state`, the order is arbitrary but stable. With any other filter it is that of `sort`.
+      Filters combine, and `state` goes with `stage` alone. A filtered page may be short or empty and still have a `next` cursor.
+      See docs/api/studies.md.
+    query:
+      outcome: Only studies with this screening outcome in `stage`. For administrators and reconcilers.
+      vote: Only studies on which the caller's vote in `stage` is this.
+      gold: Only studies whose gold on the form of `stage` is in this state; `any` is every state. Not for those who only review or observe.
+      tag: Only studies on which the caller sees this tag.
+      import: Only studies with a record from this import.
+      removed: List the removed studies instead of the others. Merged ones are in neither list.
+      q: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
+      sort: The order; `title` by default. Titles and authors are compared by their first 64 bytes, without case, accents and punctuation.
+      descending: Reverse the order.
+      details: Add `stages` and `tags` to each study.
     response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 1, stamp: "117203451199488005", title: Aspirin in acute stroke, year: 2019, doi: 10.1000/182, metadataVersion: 0, forms: []}], next: null}
   GetStudy:
     tag: Studies
@@ -25,6 +37,7 @@ operations:
     description: |
       Returns the bibliographic fields and, for each form with sessions, the counts and the caller's entry. `members` is
       included only if the caller may see others' work.
+    query: {details: Add `stages` and `tags`.}
     response:
       id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
       version: 2
@@ -77,12 +90,19 @@ types:
     names: {code: errorCode}
   study_page:
     description: One page of studies.
+    members: {indexing: "The index is catching up, so some matches may be missing."}
+  study_stage_view:
+    description: Where a study stands in one stage.
+    members:
+      position: "`open`, `notOpened` (no batch names it yet), `notRetrieved`, `waiting` or `excluded` (in an earlier stage), or `gone`."
+      stageId: The stage.
+      hasGold: The stage's form has gold. Absent for a caller who may not read it.
   study_row:
     echoed: true
     description: One study as a source lists it. A title or an identifier is needed.
   study_view:
     description: A study.
-    members: {title: The title; null when only an identifier is known., removed: Present when the study was merged into another or removed.}
+    members: {title: The title; null when only an identifier is known., removed: Present when the study was merged into another or removed., stages: "With `details`. Only administrators and reconcilers get the stages that the study is not in.", tags: "With `details`: the tags that the caller sees."}
 
 members:
   volume: The journal's volume.

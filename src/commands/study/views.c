@@ -2,23 +2,34 @@
  * Studies: bibliographic fields, and for each form the counts and the caller's own entry. What other reviewers did is
  * shown only to who may see it.
  */
+#include "commands/study/selection.h"
 #include "commands/support.h"
+#include "commands/tag/show.h"
 #include "evidenced/domain/draft.h"
 #include "evidenced/domain/position.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/standing.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
+#include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_update.h"
+
+static const struct evd_parameter details_parameter = {.name = "details", .kind = EVD_PARAMETER_FLAG};
 
 /* The definitions of a study's summary entries, in the same order. */
 struct definitions {
     const struct evd_form **forms;
     const struct evd_profile **profiles;
     const struct evd_workflow *blinding; /* see evd_blinding_read */
+    const struct evd_tags *tags;         /* not NULL: details are wanted, and `blinding` is the workflow */
 };
+
+static bool wants_details(const struct evd_call *call) {
+    return evd_call_argument(call, &details_parameter).number == 1;
+}
 
 static struct definitions definitions_want(struct evd_call *call, const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
@@ -97,6 +108,29 @@ static void show_forms(struct evd_call *call, const struct evd_study *study, str
     }
 }
 
+/* Why a study is not in a stage reveals a verdict, so a blinded caller gets only the stages that it is in. */
+static void show_details(struct evd_call *call, const struct evd_study *study, struct definitions definitions,
+                         struct evd_study_view *view) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_workflow *workflow = definitions.blinding;
+    struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    view->stages.items = EVD_NEW_ARRAY(arena, struct evd_study_stage_view, workflow->count);
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_settings_version *settings = workflow->stages[i].settings;
+        enum evd_position position = evd_position_in_stage(workflow, &workflow->stages[i], &facts, arena);
+        if (!evd_position_counts(position) && !evd_screening_is_visible(call->membership, NULL)) continue;
+        view->stages.items[view->stages.count++] =
+            (struct evd_study_stage_view){.stage = settings->stage,
+                                          .position = evd_text_from(evd_position_name(position)),
+                                          .has_gold = !evd_uuid_is_nil(evd_task_find(study, settings->form)->gold) &&
+                                                      evd_gold_is_visible(study, settings->form, call->membership) &&
+                                                      evd_view_sees_form_work(call, workflow, study, settings->form)};
+    }
+    struct evd_tag_list tags = evd_tags_show(call, workflow, study, *definitions.tags);
+    view->tags.items = tags.tags.items;
+    view->tags.count = tags.tags.count;
+}
+
 static struct evd_study_view view_of(struct evd_call *call, const struct evd_study *study,
                                      struct definitions definitions) {
     struct evd_study_view view = {.id = study->base.id,
@@ -132,6 +166,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
         view.external_decisions.items = study->external_decisions.items;
         view.external_decisions.count = study->external_decisions.count;
     }
+    if (definitions.tags != NULL) show_details(call, study, definitions, &view);
     if (study->summary == NULL) return view;
     view.presence = evd_presence_of(call, definitions.blinding, study);
     view.screening.items = evd_screening_entries_of(call, study, definitions.profiles);
@@ -152,7 +187,8 @@ static void get_read(struct evd_call *call) {
     if (!evd_study_exists(state->study)) state->study = NULL;
     if (state->study == NULL) return;
     state->definitions = definitions_want(call, state->study);
-    state->definitions.blinding = evd_blinding_read(call, state->study);
+    state->definitions.blinding = wants_details(call) ? evd_workflow_read(call) : evd_blinding_read(call, state->study);
+    if (wants_details(call)) state->definitions.tags = evd_tags_read(call, &state->study, 1);
 }
 
 static void get_derive(struct evd_call *call) {
@@ -165,6 +201,7 @@ const struct evd_command evd_command_get_study = {
     EVD_VIEW("GetStudy", "/v1/projects/{project}/studies/{study}", EVD_CAN_READ),
     .consistency = "projection",
     .answer = &evd_type_study_view,
+    .query = EVD_QUERY(&details_parameter),
     .read = get_read,
     .refuse = evd_view_refuse_missing,
     .derive = get_derive,
@@ -172,10 +209,12 @@ const struct evd_command evd_command_get_study = {
 
 /*
  * Studies, by their random key, which never changes; with `stage` and `state`, those of that state in the stage's pool.
- * A filtered page examines a bounded number of studies, so it may hold fewer than `limit` and still have a next.
+ * Any other filter, or a sort, makes it a selection (selection.h). A filtered page examines a bounded number of
+ * studies, so it may hold fewer than `limit` and still have a next.
  */
 struct list_studies {
     struct evd_page_scan page;
+    struct evd_selection selection;
     const struct evd_stage_rules *rules;
     const struct evd_session_draft **drafts; /* the caller's on the stage's form, by study */
     struct definitions *definitions;         /* by study */
@@ -183,32 +222,37 @@ struct list_studies {
 
 static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies, .answer = &evd_type_study_page};
 
-static struct evd_outcome bad_parameter(const char *name, struct evd_call *call, const char *why) {
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .detail = evd_text_print(call->arena, "`%s` %s.", name, why),
-                                .members = evd_text_print(call->arena, "\"parameter\":\"%s\"", name)};
-}
-
 static struct evd_outcome list_parse(struct evd_call *call) {
+    if (evd_selection_is_wanted(call)) return evd_selection_check(call);
     bool by_stage = !evd_uuid_is_nil(call->page.stage), by_state = call->page.state.bytes != NULL;
-    if (by_stage != by_state) return bad_parameter("state", call, "must be used together with `stage`");
+    if (by_stage != by_state) return evd_bad_parameter(call, "state", "must be used together with `stage`");
     if (by_state && evd_names_find(&evd_names_pool_state, call->page.state) == 0)
-        return bad_parameter("state", call, "must be untouched, inProgress or ready");
+        return evd_bad_parameter(call, "state", "must be untouched, inProgress or ready");
     return evd_list_check(call, &by_random_key);
 }
 
 static void list_read(struct evd_call *call) {
     struct list_studies *state = EVD_CALL_STATE(call, list_studies);
-    bool filtered = call->page.state.bytes != NULL;
+    bool filtered = call->page.state.bytes != NULL, is_selection = evd_selection_is_wanted(call);
     evd_reader_fetch(call);
-    evd_list_read(call, &by_random_key, NULL, filtered ? EVD_LIMIT_PAGE : 0, &state->page);
+    const struct evd_workflow *workflow = is_selection || wants_details(call) ? evd_workflow_read(call) : NULL;
+    if (is_selection) {
+        state->selection = evd_selection_read(call, workflow);
+        state->page.records = (const struct evd_record *const *)state->selection.studies;
+        state->page.count = state->selection.count;
+    } else {
+        evd_list_read(call, &by_random_key, NULL, filtered ? EVD_LIMIT_PAGE : 0, &state->page);
+    }
+    const struct evd_study *const *studies = (const struct evd_study *const *)state->page.records;
+    const struct evd_tags *tags = wants_details(call) ? evd_tags_read(call, studies, state->page.count) : NULL;
     state->definitions = EVD_NEW_ARRAY(evd_call_arena(call), struct definitions, state->page.count);
     for (size_t i = 0; i < state->page.count; i++)
-        state->definitions[i] = definitions_want(call, (const struct evd_study *)state->page.records[i]);
-    const struct evd_workflow *workflow = filtered ? evd_workflow_read(call) : NULL;
+        state->definitions[i] = definitions_want(call, studies[i]);
+    if (filtered && workflow == NULL) workflow = evd_workflow_read(call);
     for (size_t i = 0; i < state->page.count; i++) {
-        if (workflow == NULL) workflow = evd_blinding_read(call, (const struct evd_study *)state->page.records[i]);
+        if (workflow == NULL) workflow = evd_blinding_read(call, studies[i]);
         state->definitions[i].blinding = workflow;
+        state->definitions[i].tags = tags == NULL ? NULL : &tags[i];
     }
     if (filtered) state->rules = evd_workflow_stage(workflow, call->page.stage);
     if (state->rules == NULL) return;
@@ -222,7 +266,8 @@ static void list_read(struct evd_call *call) {
 
 static struct evd_outcome list_refuse(struct evd_call *call) {
     const struct list_studies *state = call->state;
-    return evd_outcome_of(call->page.state.bytes != NULL && state->rules == NULL ? EVD_NOT_FOUND : EVD_OK);
+    if (call->page.state.bytes != NULL && state->rules == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    return state->selection.refusal;
 }
 
 static const struct evd_study *study_at(const struct evd_page_scan *page, size_t at) {
@@ -269,14 +314,19 @@ static void list_derive(struct evd_call *call) {
     }
     page->more |= examined < page->count;
     page->count = examined;
-    evd_view_page(call, &evd_type_study_page, items, shown, evd_list_next(call, &by_random_key, page));
+    struct evd_study_page response = {.items = {items, shown},
+                                      .next = evd_selection_is_wanted(call) ? state->selection.next
+                                                                            : evd_list_next(call, &by_random_key, page),
+                                      .indexing = state->selection.indexing};
+    evd_call_receipt(call, &evd_type_study_page, &response);
 }
 
 const struct evd_command evd_command_list_studies = {
     EVD_VIEW("ListStudies", "/v1/projects/{project}/studies", EVD_CAN_READ),
     .consistency = "projection",
     .answer = &evd_type_study_page,
-    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &evd_parameter_stage, &evd_parameter_state),
+    .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &evd_parameter_stage, &evd_parameter_state, EVD_SELECTION_PARAMETERS,
+                       &details_parameter),
     .parse = list_parse,
     .read = list_read,
     .refuse = list_refuse,

@@ -84,8 +84,7 @@ async function importReferences() {
 }
 
 async function mergeDuplicates() {
-  await visit(ada, 'Duplicates');
-  await click(ada, 'Find duplicates');
+  await click(ada, 'Check the pairs');
   await sees(ada, 'Record A');
   await audit(ada, 'duplicates');
   await click(ada, 'Merge, keep A');

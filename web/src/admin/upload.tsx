@@ -8,6 +8,7 @@ import { FIELD_NAMES, readingOptions } from '../leading/file-options';
 import { ImportSource } from '../leading/import-source';
 import { ReadingOptions, useReading } from '../leading/reading-options';
 import { SourceFields, sourceOf } from '../leading/source-fields';
+import { useDuplicateSearch } from '../studies/duplicate-search';
 import { Button, Field, Form } from '../ui/controls';
 import { count, dateTime, words } from '../ui/format';
 import { useAction } from '../ui/hooks';
@@ -202,11 +203,16 @@ export function ImportReport({ operation }: { operation: OperationView }) {
 export function ImportPage() {
   const { api } = useProject();
   const { reading, learn, forget } = useReading();
+  const duplicates = useDuplicateSearch({ linksToPairs: true });
   const send: UploadProps['send'] = (file, data, options) => {
     const { source = file.name, sourceType } = sourceOf(data);
     return api.client.operations
       .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType })
-      .then(learn);
+      .then(learn)
+      .then((result) => {
+        if (!options.dryRun && result.outcome === 'Done') void duplicates.start();
+        return result;
+      });
   };
   const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
     added + matched === 0
@@ -217,7 +223,7 @@ export function ImportPage() {
       title="Import"
       lead="Add the results of a search. Records that are already in the project are matched, not added again."
     >
-      <Upload kind="import" send={send} applyLabel={applyLabel} Report={ImportReport}>
+      <Upload kind="import" send={send} applyLabel={applyLabel} Report={ImportReport} beforeHistory={duplicates.status}>
         <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP, BibTeX, CSL-JSON, CSV or Excel.">
           <input type="file" name="file" required onChange={forget} />
         </Field>

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { StudyText } from '../review/study';
 import { ScreeningFullText } from '../viewer/screening-full-text';
+import { StudyTags } from '../studies/study-tags';
 import { useBallot, type BallotOptions } from './ballot';
 import { BallotFields } from './ballot-fields';
 import { useHighlights } from './highlights';
@@ -47,6 +48,7 @@ export function Desk({ study, children, onNotRetrieved, ...options }: Props) {
             onNotRetrieved={onNotRetrieved}
           />
         </div>
+        <StudyTags study={study.id} />
         <HighlightsCard highlights={highlights} />
       </div>
       <div class="desk-side">

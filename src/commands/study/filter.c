@@ -1,0 +1,159 @@
+#include "commands/study/filter.h"
+
+#include "evidenced/domain/blinding.h"
+#include "evidenced/domain/task.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/listing.h"
+#include "evidenced/workflow/review.h"
+
+enum { VOTE_INCLUDE, VOTE_MAYBE, VOTE_EXCLUDE, VOTE_NONE };
+enum { GOLD_NONE, GOLD_ANY };
+
+static const char *const outcomes[] = {"Pending", "Included", "Excluded", "Conflict", NULL};
+static const char *const votes[] = {"include", "maybe", "exclude", "none", NULL};
+static const char *const golds[] = {"none", "any", "current", "outdated", "queried", NULL};
+
+const struct evd_parameter evd_parameter_outcome = {
+    .name = "outcome", .kind = EVD_PARAMETER_CHOICE, .values = outcomes};
+const struct evd_parameter evd_parameter_vote = {.name = "vote", .kind = EVD_PARAMETER_CHOICE, .values = votes};
+const struct evd_parameter evd_parameter_gold_state = {.name = "gold", .kind = EVD_PARAMETER_CHOICE, .values = golds};
+const struct evd_parameter evd_parameter_tag = {.name = "tag", .kind = EVD_PARAMETER_TEXT, .max = EVD_TAG_NAME_BYTES};
+const struct evd_parameter evd_parameter_import = {.name = "import", .kind = EVD_PARAMETER_UUID};
+const struct evd_parameter evd_parameter_removed = {.name = "removed", .kind = EVD_PARAMETER_FLAG};
+
+struct evd_outcome evd_bad_parameter(struct evd_call *call, const char *name, const char *why) {
+    return (struct evd_outcome){.code = EVD_MALFORMED,
+                                .detail = evd_text_print(call->arena, "`%s` %s.", name, why),
+                                .members = evd_text_print(call->arena, "\"parameter\":\"%s\"", name)};
+}
+
+static bool is_given(const struct evd_call *call, const struct evd_parameter *parameter) {
+    return evd_call_argument(call, parameter).count > 0;
+}
+
+struct evd_outcome evd_study_filter_check(struct evd_call *call) {
+    static const struct evd_parameter *const of_stage[] = {&evd_parameter_outcome, &evd_parameter_vote,
+                                                           &evd_parameter_gold_state};
+    for (size_t i = 0; i < sizeof of_stage / sizeof *of_stage; i++)
+        if (is_given(call, of_stage[i]) && evd_uuid_is_nil(call->page.stage))
+            return evd_bad_parameter(call, of_stage[i]->name, "must be used together with `stage`");
+    if (is_given(call, &evd_parameter_removed) && evd_call_argument(call, &evd_parameter_removed).number == 1 &&
+        !evd_uuid_is_nil(call->page.stage))
+        return evd_bad_parameter(call, "removed", "cannot be used with `stage`, because a removed study is in none");
+    return evd_ok();
+}
+
+static struct evd_outcome refuse(struct evd_call *call, const struct evd_stage_rules *rules) {
+    if (rules == NULL) return evd_outcome_of(evd_uuid_is_nil(call->page.stage) ? EVD_OK : EVD_NOT_FOUND);
+    bool by_outcome = is_given(call, &evd_parameter_outcome), by_gold = is_given(call, &evd_parameter_gold_state);
+    if (by_outcome && !evd_screening_is_visible(call->membership, NULL))
+        return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Your role does not show screening outcomes."));
+    if (by_gold && !evd_authority_has(call->membership, EVD_CAN_RESOLVE_QUERIES))
+        return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Your role does not show the gold of all studies."));
+    if ((by_outcome || is_given(call, &evd_parameter_vote)) && rules->profile == NULL)
+        return evd_bad_parameter(call, by_outcome ? "outcome" : "vote", "needs a stage with screening");
+    if (by_gold && rules->form == NULL) return evd_bad_parameter(call, "gold", "needs a stage with a form");
+    return evd_ok();
+}
+
+static void add(struct evd_call *call, struct evd_uuids *facets, evd_uuid facet) {
+    EVD_LIST_PUT(evd_call_arena(call), *facets, NULL, &facet);
+}
+
+static void add_vote(struct evd_call *call, struct evd_study_filter *filter, uint64_t vote) {
+    if (vote == VOTE_MAYBE) {
+        add(call, &filter->required, evd_facet_maybe(call->page.stage, call->caller));
+        return;
+    }
+    evd_uuid include = evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_INCLUDE);
+    evd_uuid exclude = evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_EXCLUDE);
+    add(call, vote == VOTE_INCLUDE ? &filter->required : &filter->forbidden, include);
+    add(call, vote == VOTE_EXCLUDE ? &filter->required : &filter->forbidden, exclude);
+}
+
+struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_workflow *workflow,
+                                       struct evd_study_filter *ret_filter) {
+    struct evd_argument tag = evd_call_argument(call, &evd_parameter_tag),
+                        gold = evd_call_argument(call, &evd_parameter_gold_state),
+                        outcome = evd_call_argument(call, &evd_parameter_outcome),
+                        vote = evd_call_argument(call, &evd_parameter_vote),
+                        import = evd_call_argument(call, &evd_parameter_import);
+    evd_uuid stage = call->page.stage;
+    struct evd_study_filter filter = {.workflow = workflow,
+                                      .rules = evd_workflow_stage(workflow, stage),
+                                      .by_tag = tag.count > 0,
+                                      .by_import = import.count > 0,
+                                      .by_gold = gold.count > 0};
+    struct evd_outcome refusal = refuse(call, filter.rules);
+    if (refusal.code != EVD_OK) return refusal;
+    bool is_removed = evd_call_argument(call, &evd_parameter_removed).number == 1;
+    if (filter.by_tag) add(call, &filter.required, evd_facet_tag(evd_text_trim(tag.texts[0])));
+    if (is_removed) add(call, &filter.required, evd_facet_presence(true));
+    if (filter.by_gold) {
+        add(call, &filter.required, evd_facet_gold(stage, gold.number != GOLD_NONE));
+        filter.gold_state = (enum evd_gold_state)evd_names_find(&evd_names_gold_state, gold.texts[0]);
+    }
+    if (outcome.count > 0) {
+        int result = evd_names_find(&evd_names_screening_result, outcome.texts[0]);
+        add(call, &filter.required, evd_facet_outcome(stage, (enum evd_screening_result)result));
+    }
+    if (vote.count > 0) add_vote(call, &filter, vote.number);
+    if (filter.by_import) add(call, &filter.required, evd_facet_import(import.id));
+    if (filter.rules != NULL) add(call, &filter.required, evd_facet_stage(stage));
+    if (!is_removed) add(call, &filter.required, evd_facet_presence(false));
+    *ret_filter = filter;
+    return evd_ok();
+}
+
+static bool has_facets(const struct evd_study_filter *filter, struct evd_uuids facets) {
+    for (size_t i = 0; i < filter->required.count; i++)
+        if (!evd_uuids_contain(facets, filter->required.items[i])) return false;
+    for (size_t i = 0; i < filter->forbidden.count; i++)
+        if (evd_uuids_contain(facets, filter->forbidden.items[i])) return false;
+    return true;
+}
+
+/* One study at a time, in a scope: its gold may hold thousands of answers. */
+static enum evd_gold_state gold_state_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    struct evd_gold_subject subject = {.study = study};
+    struct evd_answers answers = {0};
+    enum evd_gold_state state = EVD_GOLD_OUTDATED; /* if it is damaged, which `verify` reports */
+    EVD_WANT(call, GOLD_SNAPSHOT, evd_task_find(study, form)->gold, &subject.snapshot);
+    EVD_WANT(call, PIN_MAP, evd_task_find(study, form)->gold, &answers.map);
+    evd_reader_fetch(call);
+    evd_answers_read(call, &answers);
+    subject.revisions = answers.revisions;
+    if (subject.snapshot != NULL && (int64_t)answers.pins.count == subject.snapshot->pin_count &&
+        evd_answers_are_whole(&answers))
+        state = *evd_gold_states_read(call, form, UINT64_MAX, &subject, 1);
+    evd_reader_scope_end(call, &scope);
+    return state;
+}
+
+static bool matches(struct evd_call *call, const struct evd_study_filter *filter, const struct evd_study *study,
+                    struct evd_tags tags) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuids imports = {0};
+    if (filter->by_import) imports = evd_study_imports_read(call, study).ids;
+    tags = evd_tags_visible(call->membership, call->caller, filter->workflow, study, tags, arena);
+    if (!has_facets(filter, evd_facets_of(filter->workflow, study, tags, imports, arena))) return false;
+    if (!filter->by_gold) return true;
+    evd_uuid form = filter->rules->settings->form;
+    return evd_view_sees_form_work(call, filter->workflow, study, form) &&
+           (filter->gold_state == EVD_NONE_OF_gold_state || gold_state_read(call, study, form) == filter->gold_state);
+}
+
+const struct evd_study **evd_study_filter_read(struct evd_call *call, const struct evd_study_filter *filter,
+                                               struct evd_uuids ids) {
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, ids.count);
+    for (size_t i = 0; i < ids.count; i++)
+        EVD_WANT(call, STUDY, ids.items[i], &studies[i]);
+    evd_reader_fetch(call);
+    const struct evd_tags *tags = filter->by_tag ? evd_tags_read(call, studies, ids.count)
+                                                 : EVD_NEW_ARRAY(evd_call_arena(call), struct evd_tags, ids.count);
+    for (size_t i = 0; i < ids.count; i++)
+        if (studies[i] != NULL && !matches(call, filter, studies[i], tags[i])) studies[i] = NULL;
+    return studies;
+}

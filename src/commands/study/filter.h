@@ -1,0 +1,39 @@
+/* The filter of the studies list: what the request asks for, and whether a study matches it as it is now. */
+#ifndef EVIDENCED_SRC_COMMANDS_STUDY_FILTER_H
+#define EVIDENCED_SRC_COMMANDS_STUDY_FILTER_H
+
+#include "evidenced/domain/admission.h"
+#include "evidenced/runtime/call.h"
+#include "evidenced/runtime/parameter.h"
+
+extern const struct evd_parameter evd_parameter_outcome, evd_parameter_vote, evd_parameter_gold_state, evd_parameter_tag,
+    evd_parameter_import, evd_parameter_removed;
+
+#define EVD_FILTER_PARAMETERS                                                                                          \
+    &evd_parameter_outcome, &evd_parameter_vote, &evd_parameter_gold_state, &evd_parameter_tag, &evd_parameter_import,       \
+        &evd_parameter_removed
+
+struct evd_study_filter {
+    const struct evd_workflow *workflow;
+    const struct evd_stage_rules *rules; /* NULL: no stage is named */
+    struct evd_uuids required;           /* facets, at least one; the first is likely to be the rarest */
+    struct evd_uuids forbidden;
+    bool by_tag, by_import, by_gold;
+    enum evd_gold_state gold_state; /* none: any */
+};
+
+/** Malformed, naming the parameter. */
+struct evd_outcome evd_bad_parameter(struct evd_call *call, const char *name, const char *why);
+
+/** The checks that need no records. */
+struct evd_outcome evd_study_filter_check(struct evd_call *call);
+
+/** NotFound for an unknown stage, Refused where blinding hides what is asked, Malformed where the stage lacks it. */
+struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_workflow *workflow,
+                                       struct evd_study_filter *ret_filter);
+
+/** Reads the studies. In the result, each one that is missing or does not match for the caller is NULL. */
+const struct evd_study **evd_study_filter_read(struct evd_call *call, const struct evd_study_filter *filter,
+                                               struct evd_uuids ids);
+
+#endif

@@ -1,0 +1,30 @@
+/* One page of the studies that match a filter, in the order of a sort key or of a search. */
+#ifndef EVIDENCED_SRC_COMMANDS_STUDY_SELECTION_H
+#define EVIDENCED_SRC_COMMANDS_STUDY_SELECTION_H
+
+#include "commands/search/search.h"
+#include "commands/study/filter.h"
+
+extern const struct evd_parameter evd_parameter_sort, evd_parameter_descending;
+
+#define EVD_SELECTION_PARAMETERS                                                                                       \
+    EVD_FILTER_PARAMETERS, &evd_parameter_search, &evd_parameter_sort, &evd_parameter_descending
+
+struct evd_selection {
+    struct evd_outcome refusal; /* unless it is OK, the rest is empty */
+    const struct evd_study **studies;
+    size_t count;
+    struct evd_text next;
+    bool indexing; /* some matches may be missing */
+};
+
+/** Does the request have one of these parameters, or `stage` without `state`? */
+bool evd_selection_is_wanted(const struct evd_call *call);
+
+/** For a command's parse. */
+struct evd_outcome evd_selection_check(struct evd_call *call);
+
+/** Fetches. */
+struct evd_selection evd_selection_read(struct evd_call *call, const struct evd_workflow *workflow);
+
+#endif

@@ -1,0 +1,44 @@
+tags:
+  Tags: Members' private or shared labels on studies. See docs/api/studies.md.
+
+operations:
+  AddTag:
+    tag: Tags
+    summary: Tag a study
+    description: |
+      Adds the caller's tag, or changes whether it is shared. Names are trimmed, and the case of A to Z is ignored.
+      An observer cannot share a tag. The study's version does not change.
+    request: {name: Check the dose, shared: false}
+    response: &tagged {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002"}
+  RemoveTag:
+    tag: Tags
+    summary: Remove one's tag from a study
+    description: Also removes it from the studies that were merged into this one. Succeeds if the caller has no such tag.
+    request: {name: Check the dose}
+    response: *tagged
+  GetStudyTags:
+    tag: Tags
+    summary: Read a study's tags
+    description: The caller's tags, and the shared tags of others unless blinding hides them. Includes the tags of studies merged into this one.
+    response: &tags {tags: [{name: Check the dose, shared: true, own: true}]}
+  GetProjectTags:
+    tag: Tags
+    summary: List the tag names in use
+    description: The names of the caller's tags. Administrators and reconcilers also get the names that others share.
+    response: *tags
+
+types:
+  add_tag_request:
+    description: The tag to add.
+    members: {name: The tag's name., shared: Show it to the other members. By default only its author sees it.}
+  remove_tag_request:
+    description: The tag to remove.
+    members: {name: The tag's name.}
+  tag_receipt:
+    description: The tags were stored.
+  tag_view:
+    description: A tag. Tags of several members with one name are shown once.
+    members: {name: The tag's name., shared: "For the caller's tag, whether the caller shares it; otherwise true.", own: The caller has this tag.}
+  tag_list:
+    description: Tags, sorted by name.
+    members: {tags: The tags.}

@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { until } from '../locks/cluster.js';
+import { Chain } from '../support/chain.js';
+import { read } from '../support/merging.js';
+import { body } from '../support/screening.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+
+testUpgrade('older studies are filtered, tagged and found by their abstracts', { from: ['0.2.0'] }, async ({ daemon }) => {
+  const chain = await Chain.ready(daemon, 1), { review, fullText } = chain;
+  const study = (await review.addStudies([{ title: 'Zinc', abstract: 'A trial in toddlers.' }])).rows[0]!.studyId!;
+  await chain.include(study);
+  await until('the index of titles', async () => !(await read(review, 'search?q=zinc')).indexing);
+  await upgrade(daemon);
+  await until('the index of abstracts', async () => !(await read(review, 'search?q=zinc')).indexing);
+  await body(review.admin.post(`${review.path}/studies/${study}/tags`, { name: 'old' }));
+  for (const query of [`stage=${fullText.stage}&outcome=Included`, 'tag=old', 'q=toddlers'])
+    assert.deepEqual((await read(review, `studies?${query}`)).items.map((item: { id: string }) => item.id), [study], query);
+  await verified(review);
+});

@@ -1,0 +1,47 @@
+import { useProject } from '../context';
+import { STUDY_FIELDS } from '../leading/file-options';
+import { Button, Field, Form, textOf } from '../ui/controls';
+import { Dialog } from '../ui/dialog';
+import type { Study } from './filters';
+
+const FIELDS = Object.keys(STUDY_FIELDS) as (keyof typeof STUDY_FIELDS)[];
+
+/** Only what the user changed. A browser rewrites line breaks, so they do not count as a change. */
+function correctionOf(study: Study, data: FormData) {
+  const flat = (text: string) => text.replace(/[\r\n]/g, '').trim();
+  const changed = FIELDS.filter((field) => flat(textOf(data, field)) !== flat(String(study[field] ?? '')));
+  const set = changed
+    .filter((field) => textOf(data, field))
+    .map((field) => [field, field === 'year' ? Number(textOf(data, field)) : textOf(data, field)]);
+  return changed.length > 0 && { set: Object.fromEntries(set), clear: changed.filter((field) => !textOf(data, field)) };
+}
+
+export function CorrectDialog({ study, onClose }: { study: Study; onClose: () => void }) {
+  const { api } = useProject();
+  async function save(data: FormData) {
+    const correction = correctionOf(study, data);
+    const { id, metadataVersion } = study;
+    if (correction) await api.post('/studies/{study}/correction', { study: id }, { metadataVersion, ...correction });
+    onClose();
+  }
+  return (
+    <Dialog title="Correct the details" onClose={onClose}>
+      <Form submit="Save" onSubmit={save}>
+        {FIELDS.map((field) => (
+          <Field label={STUDY_FIELDS[field]}>
+            {field === 'abstract' ? (
+              <textarea name={field} rows={4} defaultValue={study[field]} />
+            ) : (
+              <input
+                name={field}
+                defaultValue={String(study[field] ?? '')}
+                {...(field === 'year' && { inputMode: 'numeric', pattern: '[0-9]{1,4}' })}
+              />
+            )}
+          </Field>
+        ))}
+      </Form>
+      <Button onClick={onClose}>Cancel</Button>
+    </Dialog>
+  );
+}

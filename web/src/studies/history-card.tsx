@@ -1,0 +1,41 @@
+import { useProject } from '../context';
+import { nameOf, useMembers } from '../leading/members';
+import { dateTime } from '../ui/format';
+import { Card, Loaded } from '../ui/layout';
+import { useRead } from '../ui/query';
+import type { Study } from './filters';
+import { readHistory } from './history';
+
+export function HistoryCard({ study }: { study: Study }) {
+  const project = useProject();
+  const members = useMembers();
+  const history = useRead(['study history', study.id, study.version], async () => ({
+    entries: await readHistory(project, study),
+    citations: await project.api.all('/studies/{study}/citations', { study: study.id }),
+  }));
+  return (
+    <Card title="History">
+      <Loaded from={history}>
+        {({ entries, citations }) => (
+          <ul class="list">
+            {entries.map(({ at, text, actor, note, otherStudy }) => (
+              <li>
+                <p>{otherStudy ? <a href={project.link('studies', otherStudy)}>{text}</a> : text}</p>
+                {note && <p class="muted lines">“{note}”</p>}
+                <small>
+                  {[actor && members.length > 0 && nameOf(actor, members), dateTime(at)].filter(Boolean).join(' · ')}
+                </small>
+              </li>
+            ))}
+            {[...citations].reverse().map(({ result, source }) => (
+              <li>
+                {result === 'added' ? 'Imported' : 'Found again'}
+                {source && ` from ${source}`}
+              </li>
+            ))}
+          </ul>
+        )}
+      </Loaded>
+    </Card>
+  );
+}
