@@ -240,6 +240,7 @@ START_TEST(every_check_has_a_damage_that_it_finds) {
         if (check == EVD_CHECK_GOLD) continue;       /* in test_gold.c */
         if (check == EVD_CHECK_MERGE) continue;      /* in test_merge.c */
         if (check == EVD_CHECK_STATISTICS) continue; /* in test_effects.c */
+        if (check == EVD_CHECK_FILE) continue;       /* in test_files.c */
         size_t count = 0;
         for (size_t i = 0; i < damages_count; i++)
             count += strcmp(damages[i].check, evd_names_integrity_check.names[check]) == 0;

@@ -94,7 +94,7 @@ types:
   study_stage_view:
     description: Where a study stands in one stage.
     members:
-      position: "`open`, `notOpened` (no batch names it yet), `notRetrieved`, `waiting` or `excluded` (in an earlier stage), or `gone`."
+      position: "`open`, `notOpened` (no batch names it yet), `notRetrieved`, `setAside` (screening was closed), `linked` (to a main report), `waiting` or `excluded` (in an earlier stage), or `gone`."
       stageId: The stage.
       hasGold: The stage's form has gold. Absent for a caller who may not read it.
   study_row:

@@ -13,6 +13,8 @@ export const OUTSIDE: Record<string, string> = {
   excluded: 'Excluded earlier',
   waiting: 'Not reached yet',
   notRetrieved: 'Full text not retrieved',
+  setAside: 'Set aside unscreened',
+  linked: 'Part of another study',
 };
 
 export const positionIn = (study: Study, stage: Stage) => study.stages?.find(({ stageId }) => stageId === stage.id);

@@ -4,6 +4,7 @@ import { useProject } from '../context';
 import { FilesCard } from '../files/files-card';
 import { RetrievalStatus } from '../leading/retrieval-status';
 import { useStudy } from '../leading/study-link';
+import { ReportsCard } from '../links/reports-card';
 import { StudyText } from '../review/study';
 import { Card, Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
@@ -49,6 +50,7 @@ export function StudyPage({ study: id }: { study: string }) {
             </div>
             <div class="stack">
               <FilesCard study={id} />
+              {!removed && <ReportsCard study={id} onChanged={reload} />}
               {!removed && stages.map((stage) => <StageCard stage={stage} study={study} />)}
               {!removed && (
                 <Card title="Tags">
