@@ -45095,8 +45095,8 @@ components:
           type: string
           maxLength: 20
           x-max-bytes: 20
-          description: "`open`, `notOpened` (no batch names it yet), `notRetrieved`, `waiting` or `excluded` (in an earlier
-            stage), or `gone`."
+          description: "`open`, `notOpened` (no batch names it yet), `notRetrieved`, `setAside` (screening was closed), `linked`
+            (to a main report), `waiting` or `excluded` (in an earlier stage), or `gone`."
         hasGold:
           type: boolean
           description: The stage's form has gold. Absent for a caller who may not read it.
