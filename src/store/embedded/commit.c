@@ -183,6 +183,7 @@ static struct evd_store_result staged_commit(struct staging *staging, struct evd
         return evd_store_status_result(EVD_STORE_OK);
     }
     rocksdb_free(said);
+    rocksdb_disable_manual_compaction(store->database.base); /* recovery would wait for it */
     pending_fill(pending, staging->witness);
     evd_session_end_pending(session, pending);
     *ret_pending = pending;
@@ -207,6 +208,7 @@ static struct evd_store_result session_commit(struct evd_session *session, const
     if (result.status == EVD_STORE_OK && staging.staged->count > 0) result = staged_commit(&staging, ret_pending);
     rocksdb_writebatch_destroy(staging.batch);
     free(staging.staged);
+    if (result.status == EVD_STORE_OK) evd_reclaim_account(&store->reclaim, writes, count);
     if (result.status == EVD_STORE_CONFLICT) (void)atomic_fetch_add(&store->conflicts, 1);
     return result;
 }

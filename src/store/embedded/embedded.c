@@ -83,6 +83,7 @@ static void embedded_close(struct evd_store *base) {
     struct evd_embedded *store = (struct evd_embedded *)base;
     evd_gate_close(&store->gate);
     (void)pthread_join(store->recovery, NULL);
+    evd_reclaim_close(store);
     /* Damage to the log's last record looks like a crash and goes unnoticed; damage to a table file does not. If the
      * flush fails, the log still holds every commit. */
     char ignored[EVD_EMBEDDED_ERROR_BYTES];
@@ -139,9 +140,11 @@ static struct evd_embedded *embedded_new(const struct evd_embedded_options *opti
     return store;
 }
 
-static bool start_recovery(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    return pthread_create(&store->recovery, NULL, evd_recovery_run, store) == 0 ||
-           EVD_REFUSE(ret_error, "The store's recovery thread cannot be started.");
+static bool start_threads(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    if (!evd_reclaim_open(store)) return EVD_REFUSE(ret_error, "The store's compaction thread cannot be started.");
+    if (pthread_create(&store->recovery, NULL, evd_recovery_run, store) == 0) return true;
+    evd_reclaim_close(store);
+    return EVD_REFUSE(ret_error, "The store's recovery thread cannot be started.");
 }
 
 /* A log that goes bad before its end is opened on request only, and then it is gone: the next start would find it
@@ -171,7 +174,7 @@ static bool embedded_start(struct evd_embedded *store, const struct evd_embedded
         return EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to open the store.",
                           store->directory);
     if (!open_database(store, options->leaves_out_damaged, ret_error)) return false;
-    if (evd_indexes_backfill(store, options, ret_error) && start_recovery(store, ret_error)) return true;
+    if (evd_indexes_backfill(store, options, ret_error) && start_threads(store, ret_error)) return true;
     evd_database_close(&store->database);
     return false;
 }

@@ -15,6 +15,7 @@
  *   backfill.c   builds new and changed indexes at open
  *   audit.c      compares indexes with records
  *   space.c      the space gate
+ *   reclaim.c    the thread that returns the disk space of deleted files
  *   backup.c     a copy of an open store, or of a closed one
  *   restore.c    a store made of such a copy, damaged ones too
  */
@@ -209,6 +210,20 @@ bool evd_space_admits(struct evd_space *space, uint64_t size_bytes);
 /** Enough for RocksDB to open and to write out what it recovers? */
 bool evd_space_suffices_to_open(struct evd_space *space);
 
+enum { EVD_RECLAIM_RANGES = 64 };
+
+struct evd_reclaim {
+    pthread_t thread;
+    pthread_mutex_t mutex;
+    pthread_cond_t changed;
+    bool has_new_garbage, closing;
+    struct evd_garbage {
+        evd_uuid project;
+        uint8_t in;
+        uint64_t size_bytes; /* of large records that were deleted since the range was last compacted */
+    } ranges[EVD_RECLAIM_RANGES];
+};
+
 struct evd_embedded {
     struct evd_store base;
     const struct evd_clock *clock;
@@ -218,6 +233,7 @@ struct evd_embedded {
     struct evd_gate gate;
     struct evd_space space;
     struct evd_conflicts recent_writes;
+    struct evd_reclaim reclaim;
     pthread_t recovery;
     atomic_ullong commits, conflicts, unknown, recoveries, skipped_tombstones;
     _Atomic int64_t next_flush_ms;             /* the earliest time of the next flush for tombstones */
@@ -225,6 +241,13 @@ struct evd_embedded {
 };
 
 void *evd_recovery_run(void *embedded);
+
+/** Starts the thread. False: it cannot be started, and there is nothing to close. */
+bool evd_reclaim_open(struct evd_embedded *store);
+/** Cancels a running compaction and joins the thread. The recovery thread must not be running. */
+void evd_reclaim_close(struct evd_embedded *store);
+/** Counts what these committed writes deleted. */
+void evd_reclaim_account(struct evd_reclaim *reclaim, const struct evd_write *writes, size_t count);
 
 /** The number of tombstones that this thread's iterators have stepped over so far. */
 uint64_t evd_tombstones_skipped(void);
