@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
@@ -13,7 +13,8 @@ import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { assertHolds, download, filesOf, pdf, sha256, upload } from './support/full_texts.js';
 import { checked, ctl, dataOf, restore } from './support/integrity.js';
-import { merge, read, split } from './support/merging.js';
+import { merge, operate, read, split } from './support/merging.js';
+import { republish, republishProfile } from './support/publishing.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
 import { onMongoDB, stop, verified } from './support/upgrade.js';
@@ -131,6 +132,74 @@ test('the missing full texts follow votes and retrieval, and a report returns a 
   const [file] = await filesOf(review, first);
   await ada.refused('NotFound', 'GET', `${review.path}/files/${file!.id}`);
   await verified(review);
+});
+
+test('attaching the same report again returns a study that was marked as not retrieved', async () => {
+  const review = await Review.ready(daemon), study = review.studies[0]!, bytes = pdf();
+  await body(upload(review, review.admin, study, bytes));
+  await body(review.admin.post(`${review.path}/studies/${study}/retrieval`, { status: 'notRetrieved', baseStatus: 'retrieved' }));
+  await body(upload(review, review.admin, study, bytes, 'kind=supplement'));
+  assert.equal(await retrieval(review, study), 'notRetrieved');
+  assert.equal((await body(upload(review, review.admin, study, bytes))).alreadyAttached, true);
+  assert.deepEqual([await retrieval(review, study), (await filesOf(review, study)).map(file => file.kind)], ['retrieved', ['report']]);
+  await verified(review);
+});
+
+test('files outlast publications and a completed stage, and a late report shows as work in it', async () => {
+  const chain = await Chain.ready(daemon, 2), { review, ada, fullText } = chain, [early, late] = review.studies as [string, string], bytes = pdf();
+  await body(upload(review, ada, early, bytes));
+  await chain.include(early);
+  await chain.screen(late, 'include');
+  await body(ada.post(`${review.path}/studies/${late}/retrieval`, { status: 'notRetrieved', baseStatus: null }));
+  await republish(review, [{ id: 'funding', label: 'Funding', kind: 'text' }]);
+  await republishProfile(review, fullText.profile, { criteria: 'Adults only', agreement: { mode: 'single' } });
+  await assertHolds(review, early, bytes);
+
+  await operate(review, `stages/${fullText.stage}/complete`);
+  const { id } = await body(upload(review, ada, early, pdf(), 'kind=supplement'));
+  await body(ada.ask('DELETE', `${review.path}/files/${id}`));
+  await assertHolds(review, early, bytes);
+  assert.equal((await chain.readiness(fullText.path)).arrivals, 0);
+  await body(upload(review, ada, late, pdf()));
+  assert.equal((await chain.readiness(fullText.path)).arrivals, 1);
+  assert.equal((await fullText.decide(ada, late, 'include', { profileVersion: 2 })).problem.outcome, 'StageCompleted');
+  await body(review.admin.finish(`${fullText.path}/reopen`, { body: { reason: 'A report arrived' } }));
+  assert.equal((await fullText.next(ada)).study, late);
+  await verified(review);
+});
+
+test('review.zip as of an earlier time has the files of that time that still exist', async () => {
+  const review = await Review.ready(daemon), study = review.studies[0]!, zip = `${dataOf(daemon)}/as-of.zip`;
+  const attach = (name: string) => body(upload(review, review.admin, study, pdf(), `name=${name}`));
+  const exported = async (query = '') => {
+    const response = await fetch(`${daemon.api}${review.path}/exports/review.zip?files=true${query}`, { headers: { Authorization: `Bearer ${review.admin.token}` } });
+    writeFileSync(zip, Buffer.from(await response.arrayBuffer()));
+    const rows = parseRecords(execFileSync('unzip', ['-p', zip, 'files.csv']).toString());
+    for (const row of rows) assert.equal(sha256(execFileSync('unzip', ['-p', zip, row['path']!])), row['sha256']);
+    return { asOf: response.headers.get('as-of')!, names: rows.map(row => row['name']).sort() };
+  };
+  await attach('kept.pdf');
+  const deleted = await attach('deleted.pdf'), { asOf, names } = await exported();
+  assert.deepEqual(names, ['deleted.pdf', 'kept.pdf']);
+  await attach('later.pdf');
+  await body(review.admin.ask('DELETE', `${review.path}/files/${deleted.id}`));
+  assert.deepEqual([(await exported(`&asOf=${asOf}`)).names, (await exported()).names], [['kept.pdf'], ['kept.pdf', 'later.pdf']]);
+});
+
+test('deleting a file or its project returns the disk space', { skip: onMongoDB }, async context => {
+  const own = await Daemon.start(), store = `${dataOf(own)}/store`;
+  context.after(() => own.done());
+  const usedMib = () => readdirSync(store).reduce((sum, name) => sum + (statSync(`${store}/${name}`, { throwIfNoEntry: false })?.size ?? 0), 0) / MIB;
+  const review = await Review.ready(own), study = review.studies[0]!, kept = pdf(2 * MIB);
+  await body(upload(review, review.admin, study, kept));
+  const { id } = await body(upload(review, review.admin, study, pdf(2 * MIB)));
+  assert.ok(usedMib() > 4);
+  await body(review.admin.ask('DELETE', `${review.path}/files/${id}`));
+  await until('the space of the file', async () => usedMib() < 3);
+  await assertHolds(review, study, kept);
+  await body(review.admin.post(`${review.path}/enrolment`, { enrolled: false }));
+  await body(review.admin.ask('DELETE', review.path));
+  await until('the space of the project', async () => usedMib() < 1);
 });
 
 test('who uploaded a file, and when, is hidden with their vote', async () => {

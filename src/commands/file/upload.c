@@ -160,20 +160,22 @@ static void mark_retrieved(struct evd_call *call, struct evd_study *study) {
     evd_study_retrieval_write(call, study, evd_name_of(EVD_RETRIEVAL_RETRIEVED), (struct evd_text){0});
 }
 
-/* The same bytes again change nothing, except that a supplement can become a report. */
+/* The same bytes again change nothing, except that a supplement can become a report, and a report marks its study
+ * retrieved again. */
 static void attach(struct evd_call *call, const struct part *part, struct evd_study_file file) {
     bool is_report = file.kind.value == EVD_FILE_REPORT;
     bool adds_report = is_report && (part->attached == NULL || part->attached->kind.value != EVD_FILE_REPORT);
-    if (part->attached != NULL && !adds_report) return;
+    bool retrieves = adds_report || (is_report && part->study->retrieval.value != EVD_RETRIEVAL_RETRIEVED);
+    if (part->attached != NULL && !retrieves) return;
     if (part->attached == NULL) {
         add_file(call, part, &file);
-    } else {
+    } else if (adds_report) {
         struct evd_study_file promoted = *part->attached;
         promoted.kind = file.kind;
         EVD_REPLACE_RECORD(call, study_file, &promoted);
     }
     part->update->study->report_count += adds_report;
-    if (adds_report) mark_retrieved(call, part->update->study);
+    if (retrieves) mark_retrieved(call, part->update->study);
     evd_study_update_write(call, part->update);
 }
 
