@@ -114,6 +114,7 @@ story('full texts are attached and read', async () => {
   await go(`screen/${fullTexts.stage}/${lost}`);
   await click(page, 'Cannot be retrieved');
   await page.waitForURL(/next/);
+  await sees(page, 'You recorded that the previous study cannot be retrieved.');
   assert.equal((await body(ada.get(`${review.path}/studies/${lost}`))).retrieval, 'notRetrieved');
 
   await go(`studies/${trial}`);
@@ -149,4 +150,11 @@ story('full texts are attached and read', async () => {
   const reports = await Promise.all(review.studies.map(async study => (await body(ada.get(`${review.path}/studies/${study}/files`))).items[0]?.name));
   assert.deepEqual(reports, ['download.pdf', 'scan.pdf', 'Doe 31986264.pdf', undefined, 'twin.pdf']);
   assert.deepEqual((await download(page, page, 'Export as RIS')).match(/(?<=^TI {2}- ).*/gm), ['A trial that nobody can find']);
+
+  await go(`screen/${fullTexts.stage}/${review.studies[4]!}`);
+  await sees(page, 'This PDF is protected by a password');
+  await page.getByRole('button', { name: 'Cannot be retrieved' }).waitFor();
+  await audit(page, 'unreadable');
+  await choose(page, 'Attach a PDF', 'unlocked.pdf', pdf('text'));
+  await ink(page, 'unlocked.pdf');
 });

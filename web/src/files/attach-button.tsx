@@ -6,7 +6,12 @@ import { useAction } from '../ui/hooks';
 import { ErrorNote } from '../ui/layout';
 import { attachFile } from './transfer';
 
-type Props = { study: string; kind: Schemas['FileKind']; onAttached: () => unknown; children: ComponentChildren };
+type Props = {
+  study: string;
+  kind: Schemas['FileKind'];
+  onAttached: (sha256: string) => unknown;
+  children: ComponentChildren;
+};
 
 /** Asks for a file and uploads it. */
 export function AttachButton({ study, kind, onAttached, children }: Props) {

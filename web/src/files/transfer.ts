@@ -31,12 +31,17 @@ export async function readFile(api: ProjectApi, file: Schemas['FileView'], signa
   return bytes;
 }
 
-/** Checks the limits first, because a browser may report an early refusal as a lost connection. */
-export async function attachFile(api: ProjectApi, study: string, file: File, kind: Schemas['FileKind']): Promise<void> {
+/** Checks the limits first, because a browser may report an early refusal as a lost connection. Gives the SHA-256. */
+export async function attachFile(
+  api: ProjectApi,
+  study: string,
+  file: File,
+  kind: Schemas['FileKind'],
+): Promise<string> {
   const { usedBytes, maxProjectBytes, maxFileBytes } = await api.get('/file-storage', {});
   if (file.size > maxFileBytes)
     throw new RangeError(`${file.name} has ${sizeText(file.size)}. The limit for a file is ${sizeText(maxFileBytes)}.`);
   if (usedBytes + file.size > maxProjectBytes)
     throw new RangeError(`This file would exceed the project’s limit of ${sizeText(maxProjectBytes)} for files.`);
-  ok(await api.client.files.upload(api.project, study, file, { kind }));
+  return ok(await api.client.files.upload(api.project, study, file, { kind })).receipt.sha256;
 }

@@ -3,7 +3,7 @@ import { useProject } from '../context';
 import type { VoteChoice } from '../screening/vote';
 
 /** By stage, since the page was loaded. */
-export const lastVotes = new Map<string, { study: string; choice: VoteChoice | 'skip' }>();
+export const lastVotes = new Map<string, { study: string; choice: VoteChoice | 'skip' | 'notRetrieved' }>();
 
 const VOTED = { include: 'to include', maybe: 'Maybe on', exclude: 'to exclude' };
 
@@ -12,6 +12,7 @@ export function LastVote({ stage, otherwise }: { stage: string; otherwise: strin
     vote = lastVotes.get(stage);
   if (!vote) return <>{otherwise}</>;
   if (vote.choice === 'skip') return <>You skipped the previous study.</>;
+  if (vote.choice === 'notRetrieved') return <>You recorded that the previous study cannot be retrieved.</>;
   return (
     <>
       You voted {VOTED[vote.choice]} the previous study.{' '}

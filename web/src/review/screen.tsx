@@ -40,6 +40,11 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     advance();
   }
 
+  function leaveNotRetrieved() {
+    lastVotes.set(stage.id, { study, choice: 'notRetrieved' });
+    advance();
+  }
+
   async function withdraw(baseDecision: string) {
     await api.post('/stages/{stage}/studies/{study}/decision/withdraw', ids, { baseDecision });
     lastVotes.delete(stage.id);
@@ -57,7 +62,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
             initial={refused?.body ?? own ?? { notes: skipNotes }}
             baseDecision={own?.id}
             onDecide={vote}
-            onNotRetrieved={advance}
+            onNotRetrieved={leaveNotRetrieved}
             onSkip={own ? undefined : skip}
           >
             {own && (

@@ -54,7 +54,12 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
   }, [end]);
 
   const last = steps.at(-1);
-  if (last) lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice });
+  // Only for a new step: a study that cannot be retrieved makes none, and its message must stay.
+  useMemo(() => last && lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice }), [last]);
+  function passNotRetrieved(study: string) {
+    lastVotes.set(stage.id, { study, choice: 'notRetrieved' });
+    queue.pass();
+  }
   async function undo() {
     await queue.undo();
     if (steps.length === 0) lastVotes.delete(stage.id);
@@ -81,7 +86,7 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
           onDecide={(decision) => queue.decide(current, decision)}
           onSkip={(notes) => queue.skip(current, notes)}
           onUndo={undo}
-          onNotRetrieved={() => queue.current === current && queue.pass()}
+          onNotRetrieved={() => queue.current === current && passNotRetrieved(current.record.id)}
         >
           {current.unavailable && (
             <Note tone="warn">

@@ -17,6 +17,10 @@ export type FullTextProps = {
 
 const isPdf = (file: Schemas['FileView']) => file.mediaType === 'application/pdf';
 
+/** Merged duplicates often have the same paper. */
+const distinct = (files: Schemas['FileView'][]) =>
+  files.filter((file, at) => files.findIndex(({ sha256 }) => sha256 === file.sha256) === at);
+
 /** A study's files, one at a time. A page has one of these, keyed by the study. */
 export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
   const files = useFiles(study);
@@ -29,18 +33,25 @@ export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
       }),
     [],
   );
-  const items = files.value?.items ?? [];
+  const items = distinct(files.value?.items ?? []);
+  const reports = items.filter(({ kind }) => kind === 'report');
   const wanted = items.find(({ sha256 }) => sha256 === chosen?.sha256);
   const file = wanted ?? items.find(isPdf) ?? items[0];
+  const remedies = (reason: string) => (
+    <NoFullText
+      study={study}
+      reason={reason}
+      onAttached={(sha256) => files.reload().then(() => setChosen({ sha256 }))}
+      onNotRetrieved={onNotRetrieved}
+    />
+  );
 
   return (
     <section class="card stack tight full-text" aria-label="Files of the study">
       <Loaded from={files}>
         {() => (
           <>
-            {!items.some(({ kind }) => kind === 'report') && (
-              <NoFullText study={study} onAttached={files.reload} onNotRetrieved={onNotRetrieved} />
-            )}
+            {reports.length === 0 && remedies('No full text is attached to this study.')}
             {chosen?.passage && !wanted && (
               <Note tone="warn">The quoted file is no longer attached to this study.</Note>
             )}
@@ -63,7 +74,15 @@ export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
             <DownloadFile file={file} />
           </div>
           {isPdf(file) ? (
-            <PdfPane key={file.sha256} file={file} matcher={matcher} passage={wanted && chosen?.passage} />
+            <PdfPane
+              key={file.sha256}
+              file={file}
+              matcher={matcher}
+              passage={wanted && chosen?.passage}
+              whenUnreadable={
+                reports.length === 1 && reports[0] === file && remedies('The study has no other full text.')
+              }
+            />
           ) : (
             <Note>This file is not a PDF. Download it to read it.</Note>
           )}

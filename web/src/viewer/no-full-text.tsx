@@ -5,10 +5,10 @@ import { useCanAttach } from '../files/transfer';
 import { useStudy } from '../leading/study-link';
 import { Button } from '../ui/controls';
 
-type Props = { study: string; onAttached: () => unknown; onNotRetrieved?: () => void };
+type Props = { study: string; reason: string; onAttached: (sha256: string) => unknown; onNotRetrieved?: () => void };
 
-/** What a reviewer can do about a study without a report. */
-export function NoFullText({ study, onAttached, onNotRetrieved }: Props) {
+/** What a reviewer can do about a study without a readable report. */
+export function NoFullText({ study, reason, onAttached, onNotRetrieved }: Props) {
   const { api } = useProject();
   const canAttach = useCanAttach();
   const { value, reload } = useStudy(study);
@@ -18,9 +18,7 @@ export function NoFullText({ study, onAttached, onNotRetrieved }: Props) {
   return (
     <>
       <p class="muted">
-        {isNotRetrieved
-          ? 'The full text could not be retrieved, so this study needs no further work.'
-          : 'No full text is attached to this study.'}
+        {isNotRetrieved ? 'The full text could not be retrieved, so this study needs no further work.' : reason}
       </p>
       {value && canAttach && (
         <div class="row tight">

@@ -1,5 +1,6 @@
 // Opens PDFs in a worker, within the console's Content-Security-Policy.
 import { getDocument, PDFWorker, VerbosityLevel, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import { unreadablePdf } from './unreadable';
 
 type TrustedTypes = {
   createPolicy: (
@@ -49,11 +50,11 @@ export async function openPdf(data: Uint8Array, signal: AbortSignal): Promise<PD
   });
   signal.addEventListener('abort', () => void task.destroy().catch(() => undefined));
   return task.promise.catch((cause: Error) => {
-    throw new Error(
+    throw unreadablePdf(
       cause.name === 'PasswordException'
         ? 'This PDF is protected by a password. Download it to open it, or attach a copy without the password.'
         : 'This PDF is damaged and cannot be shown. Get it from its source again, and attach the new copy.',
-      { cause },
+      cause,
     );
   });
 }

@@ -1,4 +1,5 @@
 import type { Schemas } from '@evidenced/client';
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useProject } from '../context';
 import { readFile } from '../files/transfer';
@@ -8,11 +9,12 @@ import { Loaded, Note } from '../ui/layout';
 import { loadPdfBundle } from './load';
 import { setSelectedPassage, type Passage } from './passage';
 import { PdfToolbar } from './pdf-toolbar';
+import { isUnreadablePdf } from './unreadable';
 
-type Props = { file: Schemas['FileView']; matcher?: Matcher; passage?: Passage };
+type Props = { file: Schemas['FileView']; matcher?: Matcher; passage?: Passage; whenUnreadable?: ComponentChildren };
 
 /** Shows one PDF for as long as it is mounted, and scrolls to `passage` whenever that changes. */
-export function PdfPane({ file, matcher, passage }: Props) {
+export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
   const { api } = useProject();
   const container = useRef<HTMLDivElement>(null);
   const onChange = useRedraw();
@@ -30,6 +32,7 @@ export function PdfPane({ file, matcher, passage }: Props) {
   return (
     <>
       <Loaded from={loading}>{(opened) => <PdfToolbar view={opened} />}</Loaded>
+      {isUnreadablePdf(loading.error) && whenUnreadable}
       {view?.failedPages.has(view.page) && (
         <Note tone="warn">Page {view.page} is damaged, and parts of it may be missing.</Note>
       )}

@@ -12,6 +12,7 @@ import type { Matcher } from '../screening/highlighted';
 import { PageText } from './page-text';
 import type { Passage, Rectangle } from './passage';
 import { rotated } from './rectangles';
+import { unreadablePdf } from './unreadable';
 
 type Matches = { current: number; total: number };
 type Layer = 'terms' | 'selected' | 'shown';
@@ -46,7 +47,7 @@ export class PdfView {
     await new Promise((resolve, reject) => {
       view.#events.on('pagesinit', resolve);
       view.#viewer.pagesPromise.catch((cause: unknown) =>
-        reject(new Error('This PDF is damaged: its pages cannot be read.', { cause })),
+        reject(unreadablePdf('This PDF is damaged: its pages cannot be read.', cause)),
       );
     });
     view.fitWidth();
