@@ -6,11 +6,11 @@
 #include "evidenced/runtime/call.h"
 #include "evidenced/runtime/parameter.h"
 
-extern const struct evd_parameter evd_parameter_outcome, evd_parameter_vote, evd_parameter_gold_state, evd_parameter_tag,
-    evd_parameter_import, evd_parameter_removed;
+extern const struct evd_parameter evd_parameter_outcome, evd_parameter_vote, evd_parameter_gold_state,
+    evd_parameter_tag, evd_parameter_import, evd_parameter_removed;
 
 #define EVD_FILTER_PARAMETERS                                                                                          \
-    &evd_parameter_outcome, &evd_parameter_vote, &evd_parameter_gold_state, &evd_parameter_tag, &evd_parameter_import,       \
+    &evd_parameter_outcome, &evd_parameter_vote, &evd_parameter_gold_state, &evd_parameter_tag, &evd_parameter_import, \
         &evd_parameter_removed
 
 struct evd_study_filter {
