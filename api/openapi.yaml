@@ -29499,7 +29499,8 @@ paths:
         - Exports
       summary: Export the included studies
       description: |-
-        One row for each report that the PRISMA flow includes, with its study label and citation.
+        One row for each report that the PRISMA flow includes, with its study label and citation. A linked report
+        follows its main report, under the same label, and its `Report` is `Additional`.
         See `docs/guide/manuscript.md`.
 
         Needs the role `admin` or `reconciler`.
@@ -29550,9 +29551,9 @@ paths:
             text/csv:
               schema:
                 type: string
-              example: "Study,Authors,Year,Title\r
+              example: "Study,Report,Authors,Year,Title\r
 
-                Aronson 1948,Aronson JD,1948,Protective vaccination against tuberculosis"
+                Aronson 1948,Main,Aronson JD,1948,Protective vaccination against tuberculosis"
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -29873,6 +29874,12 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -29979,6 +29986,12 @@ paths:
         - name: eligibility
           in: query
           description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
           schema:
             type: string
             format: uuid
@@ -30094,6 +30107,12 @@ paths:
         - name: eligibility
           in: query
           description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
           schema:
             type: string
             format: uuid

@@ -11,7 +11,8 @@
 #include <unistd.h>
 
 static const char *with_options(struct evd_ctl *ctl, const char *path, const char *query) {
-    static const enum evd_ctl_option profiles[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY};
+    static const enum evd_ctl_option of_flow[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY,
+                                                  EVD_CTL_OPTION_PREVIOUS};
     const char *as_of = evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF);
     const char *format_version = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT_VERSION);
     struct evd_buffer target;
@@ -22,9 +23,9 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_READABLE)) evd_ctl_query(&target, "readable", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
-    for (size_t i = 0; i < sizeof profiles / sizeof *profiles; i++)
-        if (evd_ctl_has(ctl, profiles[i]))
-            evd_ctl_query(&target, evd_ctl_options[profiles[i]].name, evd_text_from(evd_ctl_value(ctl, profiles[i])));
+    for (size_t i = 0; i < sizeof of_flow / sizeof *of_flow; i++)
+        if (evd_ctl_has(ctl, of_flow[i]))
+            evd_ctl_query(&target, evd_ctl_options[of_flow[i]].name, evd_text_from(evd_ctl_value(ctl, of_flow[i])));
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
     if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
     evd_buffer_add_byte(&target, '\0');
@@ -241,7 +242,7 @@ static enum evd_ctl_exit excluded(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_excluded = {
     .name = "export excluded",
     .operands = "",
-    .takes = EXPORTING | PROFILES | EVD_CTL_TAKES(XLSX),
+    .takes = EXPORTING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export the full-text exclusions, with reasons.",
     .example = "evidencectl export excluded -o excluded.xlsx",
@@ -269,7 +270,7 @@ static enum evd_ctl_exit methods(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_methods = {
     .name = "export methods",
     .operands = "",
-    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(BOM),
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(BOM),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Draft the methods of a paper from the records.",
     .example = "evidencectl export methods -o methods.txt",

@@ -97,6 +97,11 @@ static struct evd_text canonical_decimal(struct evd_text text, struct evd_arena 
                           text.bytes + start);
 }
 
+struct evd_text evd_result_name_key(enum evd_measure measure, struct evd_text name, struct evd_arena *arena) {
+    bool is_number = measure == EVD_MEASURE_TIME && evd_decimal_is_valid(name);
+    return is_number ? canonical_decimal(name, arena) : evd_name_folded(name, arena);
+}
+
 static void add_name(const struct search *search, struct context *context, enum evd_measure measure,
                      struct evd_text name) {
     struct evd_buffer *part = measure == EVD_MEASURE_OUTCOME ? &context->outcome
@@ -105,9 +110,7 @@ static void add_name(const struct search *search, struct context *context, enum 
     name = evd_text_trim(name);
     if (part->size_bytes > 0) evd_buffer_add_text(part, EVD_TEXT(", "));
     evd_buffer_add_text(part, name);
-    bool is_number = measure == EVD_MEASURE_TIME && evd_decimal_is_valid(name);
-    struct evd_text key = is_number ? canonical_decimal(name, search->arena) : evd_name_folded(name, search->arena);
-    evd_buffer_add_text(&context->key, key);
+    evd_buffer_add_text(&context->key, evd_result_name_key(measure, name, search->arena));
     evd_buffer_print(&context->key, "%c%d%c", 0, (int)measure, 0);
 }
 

@@ -6,6 +6,8 @@
 
 #include <assert.h>
 
+enum { EXPECTED_SPELLINGS = 1024 };
+
 /* Of one element. */
 struct role {
     bool is_control, has_results;
@@ -150,4 +152,29 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
         omit(&pairing.table, EVD_OMITTED_NO_RESULT, (struct evd_result_subject){0});
     assert(pairing.table.effect_count <= count);
     return pairing.table;
+}
+
+static struct evd_text spelling_of(struct evd_spellings *spellings, enum evd_measure measure, struct evd_text name,
+                                   struct evd_arena *scratch) {
+    if (name.size_bytes == 0) return name;
+    const struct evd_text parts[] = {evd_text_print(scratch, "%d", (int)measure),
+                                     evd_result_name_key(measure, name, scratch)};
+    evd_uuid key = evd_uuid_derive("spelling", parts, 2);
+    const struct evd_text *first = evd_uuid_map_get(&spellings->by_key, key);
+    if (first != NULL) return *first;
+    if (spellings->count == EVD_MOST_SPELLINGS || name.size_bytes > EVD_LIMIT_NAME_BYTES) return name;
+    struct evd_text *copy = EVD_NEW(spellings->by_key.arena, struct evd_text);
+    *copy = evd_text_copy(spellings->by_key.arena, name);
+    evd_uuid_map_put(&spellings->by_key, key, copy);
+    spellings->count++;
+    return name;
+}
+
+struct evd_result_subject evd_spellings_apply(struct evd_spellings *spellings, struct evd_result_subject subject,
+                                              struct evd_arena *arena, struct evd_arena *scratch) {
+    if (spellings->by_key.arena == NULL) evd_uuid_map_init(&spellings->by_key, arena, EXPECTED_SPELLINGS);
+    subject.outcome = spelling_of(spellings, EVD_MEASURE_OUTCOME, subject.outcome, scratch);
+    subject.time = spelling_of(spellings, EVD_MEASURE_TIME, subject.time, scratch);
+    subject.subgroup = spelling_of(spellings, EVD_NONE_OF_measure, subject.subgroup, scratch);
+    return subject;
 }

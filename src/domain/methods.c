@@ -130,6 +130,9 @@ static void write_sources(struct evd_buffer *out, const struct evd_methods *meth
         for (size_t at = 0; at < count->parts.count; at++)
             EVD_LIST_PUT(out->arena, parts, NULL, &count->parts.items[at]);
     }
+    if (!evd_uuid_is_nil(methods->flow->previous))
+        evd_buffer_print(out, "This review updates an earlier version. The numbers for searching and screening are "
+                              "those of the update. ");
     evd_buffer_print(out, "Records were identified from %s", parts.count == 0 ? "[name the sources]" : "");
     for (size_t i = 0; i < parts.count; i++) {
         evd_buffer_print(out, "%s", separator(i, parts.count));
@@ -138,6 +141,10 @@ static void write_sources(struct evd_buffer *out, const struct evd_methods *meth
     evd_buffer_print(out, ". [Add the date on which each source was last searched, and its search strategy.] ");
     int64_t duplicates = counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n;
     if (duplicates > 0) evd_buffer_print(out, "Duplicates were removed (n = %lld). ", (long long)duplicates);
+    const struct share previous = {"from the earlier version of the review", counts[EVD_FLOW_PREVIOUS_STUDIES].n},
+                       additional = {"as part of that study", counts[EVD_FLOW_ADDITIONAL_REPORTS].n};
+    write_shares(out, "Included studies were carried over", &previous, 1);
+    write_shares(out, "Additional reports of an included study were counted", &additional, 1);
     write_gap(out, "Another tool marked records as ineligible", counts[EVD_FLOW_AUTOMATION].unlisted, "Describe it.");
     end_paragraph(out, "\n\n");
 }
@@ -165,7 +172,7 @@ static void write_agreement(struct evd_buffer *out, const struct evd_methods_scr
                          kappa < 0 && kappa > -0.005 ? 0 : kappa);
 }
 
-static void write_screening(struct evd_buffer *out, const struct evd_methods_screening *screening) {
+static void write_screening(struct evd_buffer *out, const struct evd_methods_screening *screening, bool is_update) {
     const struct share settled[] = {{"by a person who had not voted", screening->by_adjudicator},
                                     {"by a consensus that one of the reviewers recorded", screening->by_consensus},
                                     {"by majority vote", screening->by_majority},
@@ -177,6 +184,8 @@ static void write_screening(struct evd_buffer *out, const struct evd_methods_scr
     write_team(out, start, &screening->team);
     struct evd_text priority = evd_stopping_methods(&screening->priority, out->arena);
     if (priority.size_bytes > 0) evd_buffer_print(out, EVD_TEXT_FMT " ", EVD_TEXT_ARG(priority));
+    if (priority.size_bytes > 0 && is_update)
+        evd_buffer_print(out, "[The numbers on priority screening include the earlier version. Say so.] ");
     write_agreement(out, screening);
     write_shares(out, "Disagreements were settled", settled, COUNT(settled));
     write_gap(out, "The reviewers' decision was overruled", screening->overruled, "Say by whom and why.");
@@ -225,7 +234,7 @@ void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out
     assert(methods->flow->counts.count == EVD_FLOW_NONE);
     write_sources(out, methods);
     for (size_t i = 0; i < methods->screening_count; i++)
-        write_screening(out, &methods->screenings[i]);
+        write_screening(out, &methods->screenings[i], !evd_uuid_is_nil(methods->flow->previous));
     for (size_t i = 0; i < methods->form_count; i++)
         write_form(out, &methods->forms[i]);
     write_gaps(out, methods);

@@ -2,10 +2,12 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
+#include "evidenced/base/uuid_map.h"
 
 #include <utf8proc.h>
 
 enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26 };
+enum { MOST_DECOMPOSED = 4 };
 
 static struct evd_text before_any(struct evd_text text, const char *separators) {
     size_t end = 0;
@@ -98,8 +100,31 @@ static int lower(char c) {
     return (uint8_t)evd_ascii_lower(c);
 }
 
+/* The next letter, in lower case and without its accent; -1 at the end. */
+static int32_t take_letter(struct evd_text *rest) {
+    const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_STRIPMARK | UTF8PROC_CASEFOLD;
+    while (rest->size_bytes > 0) {
+        int32_t code, letters[MOST_DECOMPOSED];
+        utf8proc_ssize_t size =
+            utf8proc_iterate((const uint8_t *)rest->bytes, (utf8proc_ssize_t)rest->size_bytes, &code);
+        if (size < 1) break;
+        *rest = (struct evd_text){rest->bytes + size, rest->size_bytes - (size_t)size};
+        if (utf8proc_decompose_char(code, letters, MOST_DECOMPOSED, options, NULL) > 0) return letters[0];
+    }
+    return -1;
+}
+
+static int compare_letters(struct evd_text a, struct evd_text b) {
+    for (;;) {
+        int32_t left = take_letter(&a), right = take_letter(&b);
+        if (left != right || left < 0) return left - right;
+    }
+}
+
 static int compare_studies(const void *left, const void *right) {
     const struct evd_labelled_study *a = left, *b = right;
+    int order = compare_letters(a->label, b->label);
+    if (order != 0) return order;
     for (size_t i = 0; i < a->label.size_bytes && i < b->label.size_bytes; i++)
         if (lower(a->label.bytes[i]) != lower(b->label.bytes[i]))
             return lower(a->label.bytes[i]) - lower(b->label.bytes[i]);
@@ -126,4 +151,28 @@ void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t cou
         for (size_t i = first + is_alone; i < end; i++)
             studies[i].label = lettered(studies[i].label, i - first, arena);
     }
+}
+
+static int compare_reports(const void *left, const void *right) {
+    const struct evd_labelled_study *a = left, *b = right;
+    if (a->order != b->order) return a->order < b->order ? -1 : 1;
+    int order = evd_uuid_is_nil(b->main_report) - evd_uuid_is_nil(a->main_report);
+    return order != 0 ? order : memcmp(&a->id, &b->id, sizeof a->id);
+}
+
+void evd_study_labels_group(struct evd_labelled_study *studies, size_t count, struct evd_arena *scratch) {
+    if (count < 2) return;
+    struct evd_uuid_map by_id;
+    evd_uuid_map_init(&by_id, scratch, count);
+    for (size_t i = 0; i < count; i++) {
+        studies[i].order = (uint32_t)i;
+        evd_uuid_map_put(&by_id, studies[i].id, &studies[i]);
+    }
+    for (struct evd_labelled_study *report = studies; report < studies + count; report++) {
+        const struct evd_labelled_study *main = evd_uuid_map_get(&by_id, report->main_report);
+        if (main == NULL || main->tag != report->tag) continue;
+        report->label = main->label;
+        report->order = main->order;
+    }
+    qsort(studies, count, sizeof *studies, compare_reports);
 }

@@ -168,9 +168,10 @@ operations:
     tag: Exports
     summary: Export the included studies
     description: |
-      One row for each report that the PRISMA flow includes, with its study label and citation.
+      One row for each report that the PRISMA flow includes, with its study label and citation. A linked report
+      follows its main report, under the same label, and its `Report` is `Additional`.
       See `docs/guide/manuscript.md`.
-    response: "Study,Authors,Year,Title\r\nAronson 1948,Aronson JD,1948,Protective vaccination against tuberculosis\r\n"
+    response: "Study,Report,Authors,Year,Title\r\nAronson 1948,Main,Aronson JD,1948,Protective vaccination against tuberculosis\r\n"
   ExportIncludedXlsx:
     tag: Exports
     summary: Export the included studies as a workbook

@@ -2,18 +2,28 @@
 #ifndef EVIDENCED_SRC_EXPORT_MANUSCRIPT_H
 #define EVIDENCED_SRC_EXPORT_MANUSCRIPT_H
 
+#include "evidenced/workflow/flow_count.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "export/stream.h"
 
 extern const struct evd_export_source evd_source_included, evd_source_included_ris, evd_source_excluded,
     evd_source_methods, evd_source_characteristics;
 
-/** Was this time not after `asOf`? Without `asOf`, always: imports and external steps do not move the default cut. */
-static inline bool evd_manuscript_covers(const struct evd_call *call, int64_t time_ms) {
-    return evd_call_argument(call, &evd_parameter_as_of).count == 0 || time_ms <= evd_stamp_ms(call->cut.stamp);
+/** What the flow of this export counts. Imports and external steps do not move the default cut, so it has all of them.
+ */
+static inline struct evd_flow_time evd_manuscript_time(const struct evd_call *call) {
+    bool is_earlier = evd_call_argument(call, &evd_parameter_as_of).count > 0;
+    return (struct evd_flow_time){.studies = call->cut.stamp, .searches = is_earlier ? call->cut.stamp : UINT64_MAX};
 }
 
-/** Was the step recorded, and not yet corrected? Fetches. */
-bool evd_manuscript_counts_step(struct evd_call *call, const struct evd_external_step *step);
+/** For the first run's read: count the flow in the file's arena, which holds nothing yet. */
+static inline struct evd_flow_reads evd_manuscript_flow_read(struct evd_call *call,
+                                                             const struct evd_flow_rules *rules) {
+    struct evd_export_stream *stream = call->stream.carried;
+    return evd_flow_read_at(call, rules, evd_manuscript_time(call), &stream->part_arena);
+}
+
+/** Did the previous version of the review leave nothing to report about the study's screening? False without one. */
+bool evd_manuscript_is_previous(const struct evd_flow_reads *counted, evd_uuid study);
 
 #endif

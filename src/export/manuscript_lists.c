@@ -1,11 +1,12 @@
 /*
  * The included studies and the full-text exclusions, in the order of their labels.
  *
- * The runs read the labels, then the listed studies a page at a time, then the exclusions that were made elsewhere.
+ * The runs count the flow if it is an update, read the labels, then the listed studies a page at a time, then the
+ * exclusions that were made elsewhere.
  */
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/formats/reference_write.h"
-#include "evidenced/workflow/flow_report.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/manuscript.h"
 #include "export/study_labels.h"
@@ -14,10 +15,12 @@
 
 #define CITATION_COLUMNS "Authors,Year,Title,Journal,Volume,Issue,Pages,DOI,PMID"
 
-enum { INCLUDED = 1, EXCLUDED = 2 }; /* tags. Both lists label both kinds, so that no label is in both. */
+/* Tags. Both lists label all kinds, so that no label is in both, and an update changes none. */
+enum { INCLUDED = 1, EXCLUDED, EXCLUDED_PREVIOUSLY };
 
 /* Carried from run to run, in the file's arena. */
 struct evd_study_list {
+    struct evd_flow_reads update; /* zeroed unless there is a previous version */
     struct evd_study_labels labels;
     size_t next; /* among the labels */
 };
@@ -31,6 +34,7 @@ struct row {
 struct list_page {
     struct evd_outcome outcome;
     struct evd_flow_rules rules;
+    struct evd_flow_reads update; /* in the first run */
     struct evd_label_page labels;
     struct row *rows;
     size_t row_count, end;
@@ -50,12 +54,39 @@ static struct evd_flow_result classify(struct evd_call *call, const struct evd_f
     return evd_flow_classify(rules, study, evd_call_arena(call));
 }
 
+static int compare_entries(const void *study, const void *entry) {
+    return memcmp(study, entry, sizeof(evd_uuid));
+}
+
+bool evd_manuscript_is_previous(const struct evd_flow_reads *counted, evd_uuid study) {
+    static const enum evd_flow_key totals[] = {EVD_FLOW_UNSCREENED, EVD_FLOW_SCREENED, EVD_FLOW_OTHER_UNSCREENED,
+                                               EVD_FLOW_OTHER_SCREENED_OUT, EVD_FLOW_OTHER_SOUGHT};
+    if (counted->previous_end_ms == 0) return false;
+    const struct evd_flow_entry *first = (const void *)counted->entries.bytes;
+    size_t count = counted->entries.size_bytes / sizeof *first;
+    const struct evd_flow_entry *entry =
+        count == 0 ? NULL : bsearch(&study, first, count, sizeof *first, compare_entries);
+    if (entry == NULL) return true;
+    while (entry > first && evd_uuid_equal(entry[-1].study, study))
+        entry--;
+    for (; entry < first + count && evd_uuid_equal(entry->study, study); entry++)
+        for (size_t i = 0; i < sizeof totals / sizeof *totals; i++)
+            if (evd_flow_adds_to(entry->key, totals[i])) return false;
+    return true;
+}
+
 static void read_labels(struct evd_call *call, const struct evd_study_list *list, struct list_page *page) {
     page->labels = evd_study_labels_read(call, &list->labels);
     for (size_t i = 0; i < page->labels.count; i++) {
-        enum evd_flow_key key = classify(call, &page->rules, page->labels.items[i].study).key;
-        if (key == EVD_FLOW_INCLUDED) page->labels.items[i].tag = INCLUDED;
-        if (key == EVD_FLOW_EXCLUDED) page->labels.items[i].tag = EXCLUDED;
+        struct evd_label_candidate *each = &page->labels.items[i];
+        enum evd_flow_key key = classify(call, &page->rules, each->study).key;
+        if (key == EVD_FLOW_INCLUDED) {
+            each->tag = INCLUDED;
+            each->main_report = evd_link_main_at(each->study, call->cut.stamp);
+        }
+        if (key == EVD_FLOW_EXCLUDED)
+            each->tag =
+                evd_manuscript_is_previous(&list->update, each->study->base.id) ? EXCLUDED_PREVIOUSLY : EXCLUDED;
     }
 }
 
@@ -74,15 +105,8 @@ static void read_rows(struct evd_call *call, const struct evd_study_list *list, 
     }
 }
 
-bool evd_manuscript_counts_step(struct evd_call *call, const struct evd_external_step *step) {
-    const struct evd_external_step *correction;
-    EVD_WANT(call, EXTERNAL_STEP, evd_step_correction_id(call, step->base.id), &correction);
-    evd_reader_fetch(call);
-    return evd_manuscript_covers(call, step->at) &&
-           (correction == NULL || !evd_manuscript_covers(call, correction->at));
-}
-
-static void read_steps(struct evd_call *call, struct evd_study_cursor after, struct list_page *page) {
+static void read_steps(struct evd_call *call, const struct evd_study_list *list, struct evd_study_cursor after,
+                       struct list_page *page) {
     const struct evd_value time = {.kind = EVD_VALUE_TIME, .i64 = after.added_at};
     const struct evd_scan scan = {.index = EVD_INDEX_external_steps,
                                   .after = evd_uuid_is_nil(after.id) ? NULL : &time,
@@ -90,22 +114,34 @@ static void read_steps(struct evd_call *call, struct evd_study_cursor after, str
                                   .limit = EVD_LIMIT_PAGE_DEFAULT};
     evd_reader_scan(call, &scan, &page->steps, &page->step_count);
     page->is_listed = EVD_NEW_ARRAY(evd_call_arena(call), bool, page->step_count);
-    for (size_t i = 0; i < page->step_count; i++)
-        page->is_listed[i] = page->steps[i]->kind.value == EVD_EXTERNAL_EXCLUDED && page->steps[i]->count > 0 &&
-                             evd_manuscript_counts_step(call, page->steps[i]);
+    for (size_t i = 0; i < page->step_count; i++) {
+        const struct evd_external_step *step = page->steps[i];
+        int64_t begun_ms;
+        page->is_listed[i] = step->kind.value == EVD_EXTERNAL_EXCLUDED && step->count > 0 &&
+                             evd_flow_step_is_current(call, step, evd_manuscript_time(call).searches, &begun_ms) &&
+                             begun_ms > list->update.previous_end_ms;
+    }
+}
+
+static void read_update(struct evd_call *call, struct list_page *page) {
+    if (evd_call_argument(call, &evd_parameter_previous).count == 0) return;
+    page->update = evd_manuscript_flow_read(call, &page->rules);
+    page->outcome = page->update.outcome;
 }
 
 static void list_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct list_page *page = EVD_CALL_STATE(call, list_page);
     const struct evd_study_list *list = stream->part.list;
     page->outcome = evd_flow_rules_read(call, call->cut.stamp, &page->rules);
-    if (page->outcome.code != EVD_OK || list == NULL) return;
-    if (!list->labels.is_complete)
+    if (page->outcome.code != EVD_OK) return;
+    if (list == NULL)
+        read_update(call, page);
+    else if (!list->labels.is_complete)
         read_labels(call, list, page);
     else if (list->next < list->labels.count)
         read_rows(call, list, tag_of(stream), page);
     else if (tag_of(stream) == EXCLUDED)
-        read_steps(call, stream->part.after, page);
+        read_steps(call, list, stream->part.after, page);
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call, struct evd_export_stream *stream) {
@@ -143,7 +179,12 @@ static void write_rows(struct evd_export_stream *stream, const struct list_page 
             continue;
         }
         evd_sheet_text(writer, list->labels.items[row->at].label);
-        if (tag_of(stream) == EXCLUDED) write_reason(writer, row->reason, 1);
+        if (tag_of(stream) == EXCLUDED)
+            write_reason(writer, row->reason, 1);
+        else
+            evd_sheet_text(
+                writer,
+                evd_text_from(evd_uuid_is_nil(list->labels.items[row->at].main_report) ? "Main" : "Additional"));
         write_citation(writer, row->study);
     }
     list->next = page->end;
@@ -165,7 +206,7 @@ static void write_header(struct evd_export_stream *stream, struct evd_sheet_writ
     stream->part.has_header = true;
     evd_sheet_start(&stream->sheet, writer->csv.buffer);
     if (stream->part.source == &evd_source_included_ris) return;
-    evd_sheet_header(writer, tag_of(stream) == EXCLUDED ? "Study,Reason for exclusion,Reports" : "Study");
+    evd_sheet_header(writer, tag_of(stream) == EXCLUDED ? "Study,Reason for exclusion,Reports" : "Study,Report");
     evd_sheet_header(writer, CITATION_COLUMNS);
     evd_sheet_end_row(writer);
 }
@@ -176,10 +217,13 @@ static bool list_write(struct evd_call *call, struct evd_export_stream *stream, 
     if (list == NULL) {
         stream->part.list = EVD_NEW(&stream->part_arena, struct evd_study_list);
         stream->part.list->labels.keeps_gone = true;
+        stream->part.list->update = page->update;
         return true;
     }
     if (!list->labels.is_complete) {
         evd_study_labels_add(&list->labels, &page->labels, &stream->part_arena);
+        if (list->labels.is_complete)
+            evd_study_labels_group(list->labels.items, list->labels.count, evd_call_arena(call));
         return true;
     }
     struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);

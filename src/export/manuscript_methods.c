@@ -1,4 +1,5 @@
-/* methods.txt. The runs page through what the PRISMA flow counts, in its order. The last one writes the text. */
+/* methods.txt. The runs count the PRISMA flow, then page through the imports and the studies. The last writes the text.
+ */
 #include "evidenced/domain/methods.h"
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/stopping.h"
@@ -13,22 +14,18 @@
 #include <assert.h>
 #include <time.h>
 
-enum pass { SOURCES, IMPORTS, STUDIES, CITATIONS, STEPS };
+enum pass { IMPORTS, STUDIES };
 enum { EXPECTED_COUNTERS = 256 };
 
-static const enum evd_index_number indexes[] = {[SOURCES] = EVD_INDEX_import_sources,
-                                                [IMPORTS] = EVD_INDEX_operations,
-                                                [STUDIES] = EVD_INDEX_all_studies,
-                                                [CITATIONS] = EVD_INDEX_citations_of_study,
-                                                [STEPS] = EVD_INDEX_external_steps};
+static const enum evd_index_number indexes[] = {[IMPORTS] = EVD_INDEX_operations, [STUDIES] = EVD_INDEX_all_studies};
 
 /* Carried from run to run, in the file's arena. */
 struct evd_methods_draft {
     struct evd_methods methods;
-    struct evd_flow_tally *tally;
+    struct evd_flow_reads counted;
     struct evd_uuid_map counters;
     enum pass pass;
-    struct evd_value after[EVD_STORE_INDEX_PATHS];
+    struct evd_value after;
     evd_uuid after_id;
 };
 
@@ -41,7 +38,7 @@ struct form_work {
 /* What was read for one record of the page. */
 struct item {
     const struct evd_import_source *source; /* of an import */
-    bool is_counted;                        /* a step */
+    bool is_counted;                        /* an import */
     const struct evd_study *study;          /* at the cut; NULL if there was none */
     struct evd_methods_votes *votes;        /* by profile */
     struct form_work *work;                 /* by form */
@@ -50,6 +47,7 @@ struct item {
 struct methods_page {
     struct evd_outcome outcome;
     struct evd_flow_rules rules;
+    struct evd_flow_reads counted; /* in the first run */
     const struct evd_form **forms; /* in the first run */
     const void *const *records;
     struct item items[EVD_LIMIT_PAGE_DEFAULT];
@@ -112,25 +110,37 @@ static void read_study(struct evd_call *call, const struct evd_methods *methods,
             item->work[i] = read_work(call, methods->forms[i].id, study);
 }
 
+static void read_import(struct evd_call *call, const struct evd_methods_draft *draft,
+                        const struct evd_operation *import, struct item *item) {
+    int64_t end_ms = evd_stamp_ms(evd_manuscript_time(call).searches);
+    if (import->kind.value != EVD_OPERATION_IMPORT) return;
+    if (import->requested_at <= draft->counted.previous_end_ms || import->requested_at > end_ms) return;
+    const struct evd_operation *undo;
+    EVD_WANT(call, IMPORT_SOURCE, import->base.id, &item->source);
+    EVD_WANT(call, OPERATION, import->undone_by, &undo);
+    evd_reader_fetch(call);
+    item->is_counted = evd_flow_counts_import(import) || (undo != NULL && undo->requested_at > end_ms);
+}
+
 static void methods_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct methods_page *page = EVD_CALL_STATE(call, methods_page);
     const struct evd_methods_draft *draft = stream->part.draft;
     page->outcome = evd_flow_rules_read(call, call->cut.stamp, &page->rules);
     if (page->outcome.code != EVD_OK) return;
     if (draft == NULL) {
+        page->counted = evd_manuscript_flow_read(call, &page->rules);
+        page->outcome = page->counted.outcome;
         page->form_count = evd_cut_forms(call, &page->forms);
         return;
     }
     const struct evd_scan scan = {.index = indexes[draft->pass],
-                                  .after = evd_uuid_is_nil(draft->after_id) ? NULL : draft->after,
+                                  .after = evd_uuid_is_nil(draft->after_id) ? NULL : &draft->after,
                                   .after_id = draft->after_id,
                                   .limit = EVD_LIMIT_PAGE_DEFAULT};
     evd_reader_scan(call, &scan, &page->records, &page->count);
     for (size_t i = 0; i < page->count; i++) {
-        const struct evd_record *record = page->records[i];
-        if (draft->pass == IMPORTS) EVD_WANT(call, IMPORT_SOURCE, record->id, &page->items[i].source);
+        if (draft->pass == IMPORTS) read_import(call, draft, page->records[i], &page->items[i]);
         if (draft->pass == STUDIES) read_study(call, &draft->methods, &page->rules, page->records[i], &page->items[i]);
-        if (draft->pass == STEPS) page->items[i].is_counted = evd_manuscript_counts_step(call, page->records[i]);
     }
 }
 
@@ -167,7 +177,8 @@ static struct evd_methods_draft *draft_new(const struct methods_page *page, stru
     const struct evd_flow_rules *rules = &page->rules;
     struct evd_methods_draft *draft = EVD_NEW(arena, struct evd_methods_draft);
     struct evd_methods *methods = &draft->methods;
-    draft->tally = evd_flow_tally_new(arena);
+    draft->counted = page->counted;
+    methods->flow = page->counted.flow;
     evd_uuid_map_init(&draft->counters, arena, EXPECTED_COUNTERS);
     methods->screening_count = rules->count;
     methods->screenings = EVD_NEW_ARRAY(arena, struct evd_methods_screening, rules->count);
@@ -200,8 +211,6 @@ static struct evd_text day_of(int64_t time_ms, struct evd_arena *arena) {
 static void add_import(struct evd_methods_draft *draft, const struct evd_operation *import,
                        const struct evd_import_source *source) {
     struct evd_arena *arena = draft->counters.arena;
-    evd_flow_add_operation(draft->tally, import);
-    if (import->kind.value != EVD_OPERATION_IMPORT || !evd_flow_counts_import(import)) return;
     if (source != NULL && source->type.value == EVD_FROM_UPDATE) return;
     struct evd_text name =
         evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
@@ -228,11 +237,12 @@ static void add_study(struct evd_methods_draft *draft, const struct evd_flow_rul
     struct evd_methods *methods = &draft->methods;
     struct evd_flow_result result = evd_flow_classify(rules, item->study, scratch);
     assert(rules->count == methods->screening_count); /* every run reads the same cut */
-    evd_flow_add_study(draft->tally, item->study, result);
+    bool is_new = !evd_manuscript_is_previous(&draft->counted, item->study->base.id);
     methods->removed +=
-        item->study->removed != NULL && !evd_study_is_merged(item->study) && result.key != EVD_FLOW_REMOVED;
+        is_new && item->study->removed != NULL && !evd_study_is_merged(item->study) && result.key != EVD_FLOW_REMOVED;
     for (size_t i = 0; i < rules->count; i++) {
-        evd_methods_add_votes(&methods->screenings[i], rules->profiles[i].head, &item->votes[i], scratch);
+        if (is_new) evd_methods_add_votes(&methods->screenings[i], rules->profiles[i].head, &item->votes[i], scratch);
+        /* The stopping test is about the whole stage. */
         add_label(&methods->screenings[i].priority, rules->profiles[i].head, item->study, &item->votes[i], scratch);
     }
     for (size_t i = 0; i < methods->form_count; i++)
@@ -251,36 +261,16 @@ static void add_record(struct evd_call *call, struct evd_methods_draft *draft, c
     const struct evd_record *record = page->records[at];
     draft->after_id = record->id;
     switch (draft->pass) {
-    case SOURCES: {
-        const struct evd_import_source *source = page->records[at];
-        if (source->skipped == 0 || evd_manuscript_covers(call, source->at)) evd_flow_add_source(draft->tally, source);
-        draft->after[0] = time_value(source->at);
-        break;
-    }
     case IMPORTS: {
         const struct evd_operation *import = page->records[at];
-        if (evd_manuscript_covers(call, import->requested_at)) add_import(draft, import, item->source);
-        draft->after[0] = time_value(import->requested_at);
+        if (item->is_counted) add_import(draft, import, item->source);
+        draft->after = time_value(import->requested_at);
         break;
     }
     case STUDIES: {
         const struct evd_study *study = page->records[at];
         if (item->study != NULL) add_study(draft, &page->rules, item, evd_call_arena(call));
-        draft->after[0] = time_value(study->added_at);
-        break;
-    }
-    case CITATIONS: {
-        const struct evd_citation *citation = page->records[at];
-        if (evd_manuscript_covers(call, citation->added_at)) evd_flow_add_citation(draft->tally, citation);
-        draft->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = citation->study};
-        draft->after[1] = time_value(citation->added_at);
-        draft->after[2] = (struct evd_value){.kind = EVD_VALUE_I64, .i64 = citation->place};
-        break;
-    }
-    case STEPS: {
-        const struct evd_external_step *step = page->records[at];
-        if (item->is_counted) evd_flow_add_step(draft->tally, step, step->at);
-        draft->after[0] = time_value(step->at);
+        draft->after = time_value(study->added_at);
         break;
     }
     }
@@ -290,20 +280,17 @@ static bool methods_write(struct evd_call *call, struct evd_export_stream *strea
     const struct methods_page *page = call->state;
     struct evd_methods_draft *draft = stream->part.draft;
     if (draft == NULL) {
-        stream->part_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES; /* as for the flow itself */
         stream->part.draft = draft_new(page, &stream->part_arena);
         return true;
     }
     for (size_t i = 0; i < page->count; i++)
         add_record(call, draft, page, i);
     if (page->count == EVD_LIMIT_PAGE_DEFAULT) return true;
-    if (draft->pass != STEPS) {
+    if (draft->pass != STUDIES) {
         draft->pass++;
         draft->after_id = evd_uuid_nil();
         return true;
     }
-    struct evd_text entries;
-    draft->methods.flow = evd_flow_finish(draft->tally, &page->rules, &entries);
     evd_sheet_start(&stream->sheet, out);
     evd_methods_write(&draft->methods, out);
     return false;

@@ -5,7 +5,7 @@
 
 #include <assert.h>
 
-enum { IN_FORM = 1, HAS_GOLD = 2, EXPORTED = IN_FORM | HAS_GOLD }; /* tags */
+enum { IN_FORM = 1, HAS_GOLD = 2, EXPORTED = IN_FORM | HAS_GOLD, LINKED = 4 }; /* tags */
 enum { MOST_FIGURE_JUDGEMENTS = 50000 };
 
 static const struct evd_result_format *format_of(const struct evd_export_stream *stream) {
@@ -36,9 +36,9 @@ static void read_labels(struct evd_call *call, const struct evd_results *results
     const evd_uuid *snapshots = read_snapshot_ids(call, studies, page->labels.count);
     for (size_t i = 0; i < page->labels.count; i++) {
         struct evd_label_candidate *each = &page->labels.items[i];
-        if (evd_position_counts(evd_position_for_form(page->labels.workflow, call->ids.form, &each->facts, arena)))
-            each->tag |= IN_FORM;
-        if (!evd_uuid_is_nil(snapshots[i])) each->tag |= HAS_GOLD;
+        enum evd_position position = evd_position_for_form(page->labels.workflow, call->ids.form, &each->facts, arena);
+        if (evd_position_counts(position)) each->tag |= IN_FORM;
+        if (!evd_uuid_is_nil(snapshots[i])) each->tag |= position == EVD_POSITION_LINKED ? LINKED : HAS_GOLD;
     }
 }
 
@@ -129,6 +129,7 @@ static void write_studies(const struct evd_export_stream *stream, struct evd_exp
         struct evd_result_study study = {.labelled = &results->labels.items[results->next]};
         if (study.labelled->tag == 0) continue;
         study.reason = study.labelled->tag == IN_FORM ? EVD_OMITTED_NO_GOLD : EVD_OMITTED_NOT_INCLUDED;
+        if (study.labelled->tag == LINKED) study.reason = EVD_OMITTED_LINKED;
         if (study.labelled->tag == EXPORTED) {
             if (sessions->written == sessions->count) return; /* the page had too many answers to read this one */
             const struct evd_export_entry *entry = &sessions->entries[sessions->written++];

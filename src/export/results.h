@@ -17,6 +17,7 @@ struct evd_results {
     struct evd_study_labels labels;
     size_t next; /* among the labels */
     struct evd_result_columns columns;
+    struct evd_spellings spellings;
     struct evd_bias_row *figure_rows;
     size_t figure_count, figure_capacity;
 };

@@ -22,12 +22,15 @@ static void write_counts(struct evd_sheet_writer *writer, const struct evd_arm_r
     evd_sheet_integer(writer, result->participants);
 }
 
-static void write_effect(struct evd_sheet_writer *writer, const struct evd_labelled_study *study,
+static void write_effect(struct evd_results_page *page, const struct evd_labelled_study *study,
                          const struct evd_effect *effect) {
     static const char *const converted[2][2] = {{"neither", "control"}, {"treatment", "both"}};
     const struct evd_arm_result *treatment = effect->treatment, *control = effect->control;
+    const struct evd_result_subject subject =
+        evd_spellings_apply(&page->results->spellings, treatment->subject, page->file_arena, page->arena);
+    struct evd_sheet_writer *writer = &page->writer;
     evd_sheet_text(writer, study->label);
-    write_subject(writer, &treatment->subject);
+    write_subject(writer, &subject);
     evd_sheet_text(writer, control->subject.arm);
     evd_sheet_text(writer, evd_text_from(treatment->is_continuous ? "continuous" : "dichotomous"));
     write_counts(writer, treatment);
@@ -49,7 +52,7 @@ static void effects_rows(struct evd_results_page *page, const struct evd_result_
     if (study->reason != EVD_NOT_OMITTED) return;
     struct evd_effect_table table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
     for (size_t i = 0; i < table.effect_count; i++)
-        if (evd_results_next_row(page)) write_effect(&page->writer, study->labelled, &table.effects[i]);
+        if (evd_results_next_row(page)) write_effect(page, study->labelled, &table.effects[i]);
 }
 
 EVD_RESULT_SOURCE(effects, .needs_effects = true, .header = effects_header, .study = effects_rows);

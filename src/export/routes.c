@@ -21,6 +21,7 @@
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
 #define FLOW       &evd_parameter_as_of, EVD_FLOW_PARAMETERS
+#define UPDATE     FLOW, &evd_parameter_previous
 #define RIS_TYPE   "application/x-research-info-systems; charset=utf-8"
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
 #define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
@@ -64,10 +65,10 @@ EXPORT(included_csv, "ExportIncludedCsv", "exports/included-studies.csv", includ
 EXPORT(included_xlsx, "ExportIncludedXlsx", "exports/included-studies.xlsx", included, XLSX(FLOW));
 EXPORT(included_ris, "ExportIncludedRis", "exports/included-studies.ris", included_ris, .content_type = RIS_TYPE,
        .query = EVD_QUERY(&evd_parameter_bom, FLOW));
-EXPORT(excluded_csv, "ExportExcludedCsv", "exports/excluded-studies.csv", excluded, CSV(FLOW));
-EXPORT(excluded_xlsx, "ExportExcludedXlsx", "exports/excluded-studies.xlsx", excluded, XLSX(FLOW));
+EXPORT(excluded_csv, "ExportExcludedCsv", "exports/excluded-studies.csv", excluded, CSV(UPDATE));
+EXPORT(excluded_xlsx, "ExportExcludedXlsx", "exports/excluded-studies.xlsx", excluded, XLSX(UPDATE));
 EXPORT(methods, "ExportMethods", "exports/methods.txt", methods, .content_type = "text/plain; charset=utf-8",
-       .query = EVD_QUERY(&evd_parameter_bom, FLOW));
+       .query = EVD_QUERY(&evd_parameter_bom, UPDATE));
 EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.csv"), characteristics,
        CSV(&evd_parameter_as_of));
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,

@@ -57,6 +57,7 @@ void evd_study_labels_add(struct evd_study_labels *labels, const struct evd_labe
         if (!is_wanted(each)) continue;
         labels->items[labels->count] = (struct evd_labelled_study){.id = each->study->base.id,
                                                                    .label = evd_study_label(each->study, arena),
+                                                                   .main_report = each->main_report,
                                                                    .order = (uint32_t)labels->count,
                                                                    .is_included = each->is_included,
                                                                    .tag = each->tag};

@@ -24,6 +24,7 @@ struct evd_study_labels {
 struct evd_label_candidate {
     const struct evd_study *study;
     struct evd_position_facts facts;
+    evd_uuid main_report; /* set by a caller that groups the labels */
     bool is_included;
     uint8_t tag;
 };

@@ -7,7 +7,8 @@
 const struct evd_parameter evd_parameter_screening = {.name = "screening", .kind = EVD_PARAMETER_UUID};
 const struct evd_parameter evd_parameter_eligibility = {.name = "eligibility", .kind = EVD_PARAMETER_UUID};
 
-static struct evd_outcome malformed(struct evd_call *call, const struct evd_parameter *parameter, const char *detail) {
+struct evd_outcome evd_flow_malformed(struct evd_call *call, const struct evd_parameter *parameter,
+                                      const char *detail) {
     return (struct evd_outcome){.code = EVD_MALFORMED,
                                 .detail = evd_text_from(detail),
                                 .members =
@@ -28,11 +29,12 @@ struct evd_outcome evd_flow_rules_read(struct evd_call *call, evd_stamp stamp, s
     const struct evd_workflow *workflow = is_now ? evd_workflow_read(call) : evd_screening_workflow_at(call, stamp);
     for (size_t i = 0; i < 2; i++)
         if (given[i] == NULL && evd_call_argument(call, parameters[i]).count > 0)
-            return malformed(call, parameters[i], "This project has no such screening profile.");
+            return evd_flow_malformed(call, parameters[i], "This project has no such screening profile.");
     if (!evd_flow_rules_init(rules, workflow, given[0], given[1]))
-        return malformed(call, parameters[rules->screens],
-                         "The stages do not put the screening profiles in one order. Name the profile for titles and "
-                         "abstracts as `screening`, and the one for full texts as `eligibility`.");
+        return evd_flow_malformed(
+            call, parameters[rules->screens],
+            "The stages do not put the screening profiles in one order. Name the profile for titles and "
+            "abstracts as `screening`, and the one for full texts as `eligibility`.");
     for (struct evd_flow_profile *profile = rules->profiles; profile < rules->profiles + rules->count; profile++) {
         int64_t newest = profile->head->published_seq;
         profile->versions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile_version *, (size_t)newest);

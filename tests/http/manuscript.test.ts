@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Caller, Schemas } from './support/caller.js';
+import { Chain } from './support/chain.js';
 import { parseCsv } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { Extraction } from './support/extraction.js';
@@ -129,6 +130,93 @@ test('a form gives the table of characteristics, its sentences and readable head
   for (const table of [await made.file('series.csv', '&readable=true'), await made.file('answers.csv', '&readable=true'),
     asAdmin(review, 'decisions', '--readable', '--names'), asAdmin(review, 'screening', '--readable')])
     assert.deepEqual(parseCsv(table)[0]!.filter(name => /^[a-z]+(\/|[A-Z]|$)|\//.test(name)), []);
+});
+
+test('linked reports are listed under their study, and an update lists and describes only its own screening', async () => {
+  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, { admin, path } = review;
+  const search = (source: string, ...names: string[]) =>
+    importCsv(review, `pmid,title,authors,year\n${names.map(name => `${name.charCodeAt(0)},${name},${name} A,2020\n`).join('')}`, `?source=${source}`);
+  const id = async (name: string) => (await read(review, '/studies') as Schemas['StudyPage']).items.find(({ title }) => title === name)!.id;
+  const step = (request: object) => body(admin.post(`${path}/prisma/steps`, { kind: 'excluded', source: 'Embase', ...request }));
+  async function exclude(name: string) {
+    await chain.screen(await id(name), 'include');
+    await body(chain.fullText.decide(ada, await id(name), 'exclude'));
+  }
+  await chain.screen(review.studies[0]!, 'exclude');
+  await search('Embase', 'Abe', 'Moss', 'Old', 'Wait', 'Zorn');
+  for (const name of ['Abe', 'Moss', 'Zorn']) await chain.include(await id(name));
+  await exclude('Old');
+  for (const person of [ada, ben]) await chain.extract(person, await id('Abe'), 'complete');
+  await approve(review);
+  const unlinked = await now(review), reports = async (query = '') => cells(await file(review, 'included-studies.csv', query), 'Study', 'Report', 'Title');
+  await body(admin.post(`${path}/studies/${await id('Abe')}/link`, { mainReportId: await id('Zorn') }));
+  await expectFlow(review, { total_studies: 2, total_reports: 3 });
+  assert.deepEqual(await reports(), ['Moss 2020|Main|Moss', 'Zorn 2020|Main|Zorn', 'Zorn 2020|Additional|Abe']);
+  assert.deepEqual(await reports(unlinked), ['Abe 2020|Main|Abe', 'Moss 2020|Main|Moss', 'Zorn 2020|Main|Zorn']);
+  assert.deepEqual(cells(await exported(review, 'characteristics.csv'), 'Study'), ['Moss 2020', 'Zorn 2020']);
+  assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'study', 'reason'), ['Abe 2020|linked', 'Moss 2020|noGold', 'Zorn 2020|noGold']);
+  assert.match(await methods(review), /counted as part of that study \(n = 1\)/);
+
+  const old = await step({ count: 5 }), previous = (await body(admin.post(`${path}/prisma/reports`, { name: 'Published' }))).id, update = `?previous=${previous}`;
+  await search('Scopus', 'Old', 'New', 'Fresh');
+  await step({ count: 6, supersedes: old.id });
+  await step({ count: 2, source: 'Scopus' });
+  for (const name of ['Wait', 'New']) await exclude(name);
+  await chain.include(await id('Fresh'));
+  await expectFlow(review, { previous_studies: 2, duplicates: 1, dbr_excluded: 4, dbr_included: 1, 'database_results/Scopus': 5, 'database_results/Embase': 1 }, update);
+  const exclusions = await file(review, 'excluded-studies.csv', update), text = await file(review, 'methods.txt', update);
+  assert.deepEqual(cells(exclusions, 'Title', 'Reports'), ['New|1', 'Wait|1', '|2']);
+  assert.match(text, /^This review updates .* Scopus \(n = 5; imported on [^)]*\) and Embase \(n = 1\)\. .*carried over .* \(n = 2\)/);
+  assert.match(text, /screened by one reviewer \(n = 3\).*assessed by one reviewer \(n = 3\).*screened elsewhere \(n = 2\)/s);
+  assert.deepEqual([asAdmin(review, 'excluded', '--previous', previous), asAdmin(review, 'methods', '--previous', previous)], [exclusions, text]);
+  assert.deepEqual(cells(await file(review, 'excluded-studies.csv'), 'Title', 'Reports'), ['New|1', 'Old|1', 'Wait|1', '|6', '|2']);
+  for (const name of ['excluded-studies.xlsx', 'methods.txt'])
+    for (const query of [`?previous=${review.form}`, `${unlinked}&previous=${previous}`])
+      assert.equal((await admin.refused('Malformed', 'GET', `${path}/exports/${name}${query}`)).parameter, 'previous');
+});
+
+test('import undo, the completion and deletion of stages, and blinding leave the exports as they were', async () => {
+  const made = await Extraction.done(daemon, 2), { review, pair: [ada, ben] } = made, { admin, path } = review;
+  const names = [...files.map(name => `exports/${name}`),
+    ...['results.csv', 'left-out.csv', 'characteristics.csv'].map(name => `forms/${review.form}/exports/${name}`)];
+  const everything = (query = '', caller = admin) => Promise.all(names.map(async name => {
+    const reply = caller.get(`${path}/${name}${query}`);
+    await body(reply);
+    return (await reply).text;
+  }));
+  const finished = async (route: string, request?: object) => assert.equal((await body(admin.finish(route, { body: request }))).status, 'succeeded');
+  await approve(review);
+  const bytes = await everything();
+
+  const mistake = await importCsv(review, 'title\nBy mistake\n', '?source=Scopus');
+  const imported = await everything(), beforeUndo = Date.now();
+  while (Date.now() <= beforeUndo);
+  assert.match(imported[3]!, /Scopus \(n = 1; imported on/);
+  await finished(`${path}/imports/${mistake.id}/undo`);
+  assert.deepEqual([await everything(), await everything(`?asOf=${new Date(beforeUndo).toISOString()}`)], [bytes, imported]);
+
+  // Answers that are not final are in no file, so a reconciler who also extracts learns nothing from them.
+  const blinded = await review.member('reviewer', 'reconciler');
+  await review.addStudies([{ title: 'Late' }]);
+  for (const screening of [made.abstracts, made.fullTexts]) await made.vote(2, 'include', screening);
+  const late = await everything();
+  for (const person of [ada, ben]) {
+    await body(person.post(`${review.session(review.studies[2]!)}/complete`, review.body({ n: 77, design: 'rct' })));
+    assert.deepEqual(await everything('', blinded), late);
+  }
+  for (const name of names) await ada.refused('Refused', 'GET', `${path}/${name}`);
+  await approve(review);
+  await made.vote(1, 'exclude');
+  const final = await everything();
+
+  const { id: stage } = await posted(admin, `${path}/stages`, { name: 'Every study', formId: review.form });
+  await settled(review);
+  const during = await now(review), widened = await everything();
+  assert.deepEqual([final, widened].map(texts => cells(texts.at(-1)!, 'Study').length), [2, 3]);
+  assert.equal((await body(admin.ask('DELETE', `${path}/stages/${stage}`, { headers: { Prefer: 'wait=30' } }))).status, 'succeeded');
+  assert.deepEqual([await everything(), await everything(during)], [final, widened]);
+  for (const each of [made.abstracts.stage, made.fullTexts.stage, review.stage]) await finished(`${path}/stages/${each}/complete`, {});
+  assert.deepEqual(await everything(), final);
 });
 
 test('the methods span pages of studies, and do not call hand-picked studies priority screening', async () => {

@@ -118,6 +118,16 @@ test('a study that is merged, split, removed, queried or retracted is named, and
   assert.deepEqual(await all(earlier), bytes);
 });
 
+test('an outcome or time has one spelling in the effect table, so that selecting it finds every row', async () => {
+  const arm = (name: string, outcome: string, time: string): Tree => ({ arm: name, control: name === 'Placebo', n: 9, deaths: 1, outcome, time });
+  const review = await extracted([
+    [{ title: 'A', authors: 'Ábel A' }, { arm: { instances: [arm('High', 'Death', '4'), arm('Low', 'death ', '4.0'), arm('Placebo', 'DEATH', '4')] } }],
+    [{ title: 'B', authors: 'Baker B' }, { arm: { instances: [arm('Drug', 'death', '40'), arm('Placebo', 'death', '40')] } }],
+  ], [...questions.slice(2), ...(['outcome', 'time'] as const).map(id => ({ id, label: id, kind: 'text', unit: 'arm', measures: id }) as const)]);
+  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'study', 'outcome', 'time', 'treatment'),
+    ['Ábel n.d.|Death|4|High', 'Ábel n.d.|Death|4|Low', 'Baker n.d.|Death|40|Drug']);
+});
+
 test('a corrected vote takes a study out of the results, and brings it back', async () => {
   const made = await Extraction.done(daemon, 2), { review } = made, studies = async () => cells(await exported(review, 'results.csv'), 'study', 'n');
   await approve(review);

@@ -8,6 +8,7 @@
 #ifndef EVIDENCED_DOMAIN_EFFECT_TABLE_H
 #define EVIDENCED_DOMAIN_EFFECT_TABLE_H
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/elements.h"
 #include "evidenced/domain/omission.h"
 
@@ -41,5 +42,20 @@ struct evd_effect_table {
 /** Borrows from the elements, and lives in the arena. */
 struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, const struct evd_elements *elements,
                                             struct evd_arena *arena);
+
+/* The first spelling of each outcome, time and subgroup in a file. Starts zeroed. */
+struct evd_spellings {
+    struct evd_uuid_map by_key;
+    size_t count;
+};
+
+enum { EVD_MOST_SPELLINGS = 10000 };
+
+/**
+ * The subject, with the names that would be paired spelt as they were first, so that selecting rows by name finds all
+ * of them. New names are copied to `arena`; those past the limit or over EVD_LIMIT_NAME_BYTES stay as they are.
+ */
+struct evd_result_subject evd_spellings_apply(struct evd_spellings *spellings, struct evd_result_subject subject,
+                                              struct evd_arena *arena, struct evd_arena *scratch);
 
 #endif

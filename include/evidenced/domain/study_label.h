@@ -11,7 +11,7 @@
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
 
 struct evd_labelled_study {
-    evd_uuid id;
+    evd_uuid id, main_report; /* nil unless it is linked to one */
     struct evd_text label;
     uint32_t order; /* in which the studies were added */
     bool is_included;
@@ -19,10 +19,16 @@ struct evd_labelled_study {
 };
 
 /**
- * Sort the studies by label and make the labels unique, ignoring ASCII case: namesakes get a, b, … z, aa in the order
- * they were added. Included studies come first and are lettered among themselves, so that their labels do not depend on
- * which others are in the list. New labels are in the arena.
+ * Sort the studies by label, ignoring case and accents, and make the labels unique, ignoring ASCII case: namesakes get
+ * a, b, … z, aa in the order they were added. Included studies come first and are lettered among themselves, so that
+ * their labels do not depend on which others are in the list. New labels are in the arena.
  */
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena);
+
+/**
+ * After that, give each linked report the label of its main report, and move it behind that. One whose main report is
+ * not in the list with the same tag stays as it is. Overwrites `order`.
+ */
+void evd_study_labels_group(struct evd_labelled_study *studies, size_t count, struct evd_arena *scratch);
 
 #endif

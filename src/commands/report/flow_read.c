@@ -1,182 +1,38 @@
-/*
- * Counts a project's PRISMA flow. All pages come from one snapshot, so the flow includes every acknowledged command
- * and never half of a merge. Each page is freed before the next is read.
- */
+/* The read and refuse hooks of the views and commands that count the PRISMA flow. */
 #include "commands/report/report.h"
 #include "evidenced/domain/as_of.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/records/list.h"
-#include "evidenced/workflow/screening_history.h"
 
-enum { PAGE_RECORDS = 250 };
-
-const struct evd_parameter evd_parameter_previous = {.name = "previous", .kind = EVD_PARAMETER_UUID};
 const struct evd_parameter evd_parameter_flow_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
 
 #define NOW UINT64_MAX
-
-struct walk {
-    struct evd_call *call;
-    struct evd_flow_rules rules;
-    struct evd_flow_tally *tally;
-    struct evd_arena *arena;                       /* outlasts the pages */
-    evd_stamp as_of;                               /* or NOW */
-    struct evd_uuids undone_since;                 /* imports whose citations were deleted after that */
-    struct evd_value after[EVD_STORE_INDEX_PATHS]; /* a visitor sets its record's index values */
-};
-
-static struct evd_value time_value(int64_t time_ms) {
-    return (struct evd_value){.kind = EVD_VALUE_TIME, .i64 = time_ms};
-}
-
-static bool had_happened(const struct walk *walk, int64_t time_ms) {
-    return time_ms <= evd_stamp_ms(walk->as_of);
-}
-
-static void visit_source(struct walk *walk, const void *record) {
-    struct evd_import_source source = *(const struct evd_import_source *)record;
-    if (!had_happened(walk, source.at)) source.skipped = 0;
-    evd_flow_add_source(walk->tally, &source);
-    walk->after[0] = time_value(source.at);
-}
-
-static void rewind_operation(struct walk *walk, struct evd_operation *operation) {
-    const struct evd_operation *undo;
-    if (!had_happened(walk, operation->finished_at)) operation->status = evd_name_of(EVD_OPERATION_RUNNING);
-    if (operation->kind.value != EVD_OPERATION_IMPORT || evd_uuid_is_nil(operation->undone_by)) return;
-    EVD_WANT(walk->call, OPERATION, operation->undone_by, &undo);
-    evd_reader_fetch(walk->call);
-    if (undo == NULL || had_happened(walk, undo->requested_at)) return;
-    operation->undone_by = evd_uuid_nil();
-    operation->report = NULL; /* its matched rows are then counted from its total */
-    EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
-}
-
-static void visit_operation(struct walk *walk, const void *record) {
-    struct evd_operation operation = *(const struct evd_operation *)record;
-    walk->after[0] = time_value(operation.requested_at);
-    if (!had_happened(walk, operation.requested_at)) return;
-    if (walk->as_of != NOW) rewind_operation(walk, &operation);
-    evd_flow_add_operation(walk->tally, &operation);
-}
-
-static void visit_past_study(struct walk *walk, const void *record) {
-    const struct evd_study *study = record;
-    walk->after[0] = time_value(study->added_at);
-    if (!had_happened(walk, study->added_at)) return;
-    if (!evd_study_exists(study) && had_happened(walk, study->removed->at)) return;
-    struct evd_study past = *evd_screened_study_at(walk->call, walk->rules.workflow, study, walk->as_of);
-    if (!evd_study_exists(&past)) past.removed = NULL; /* its import was undone later */
-    evd_flow_add_study(walk->tally, &past, evd_flow_classify(&walk->rules, &past, evd_call_arena(walk->call)));
-}
-
-static void visit_study(struct walk *walk, const void *record) {
-    const struct evd_study *study = record;
-    evd_flow_add_study(walk->tally, study, evd_flow_classify(&walk->rules, study, evd_call_arena(walk->call)));
-    walk->after[0] = (struct evd_value){.kind = EVD_VALUE_I64, .i64 = study->random_key};
-    if (study->removed != NULL)
-        walk->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = study->removed->event};
-}
-
-static void visit_citation(struct walk *walk, const void *record) {
-    const struct evd_citation *citation = record;
-    if (had_happened(walk, citation->added_at) && !evd_uuids_contain(walk->undone_since, citation->import))
-        evd_flow_add_citation(walk->tally, citation);
-    walk->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = citation->study};
-    walk->after[1] = time_value(citation->added_at);
-    walk->after[2] = (struct evd_value){.kind = EVD_VALUE_I64, .i64 = citation->place};
-}
-
-static void visit_step(struct walk *walk, const void *record) {
-    const struct evd_external_step *step = record, *correction;
-    EVD_WANT(walk->call, EXTERNAL_STEP, evd_step_correction_id(walk->call, step->base.id), &correction);
-    evd_reader_fetch(walk->call);
-    walk->after[0] = time_value(step->at);
-    if (step->base.stamp > walk->as_of || (correction != NULL && correction->base.stamp <= walk->as_of)) return;
-    int64_t begun_ms = step->at;
-    for (const struct evd_external_step *first = step; first != NULL && !evd_uuid_is_nil(first->supersedes);) {
-        EVD_WANT(walk->call, EXTERNAL_STEP, first->supersedes, &first);
-        evd_reader_fetch(walk->call);
-        if (first != NULL) begun_ms = first->at;
-    }
-    evd_flow_add_step(walk->tally, step, begun_ms);
-}
-
-static void visit_all(struct walk *walk, enum evd_index_number index, void (*visit)(struct walk *, const void *)) {
-    struct evd_scan scan = {.index = index, .limit = PAGE_RECORDS};
-    for (size_t count = PAGE_RECORDS; count == PAGE_RECORDS; scan.after = walk->after) {
-        struct evd_reader_scope scope = evd_reader_scope_begin(walk->call);
-        const struct evd_record *const *records;
-        evd_reader_scan(walk->call, &scan, &records, &count);
-        for (size_t i = 0; i < count; i++) {
-            visit(walk, records[i]);
-            scan.after_id = records[i]->id;
-        }
-        evd_reader_scope_end(walk->call, &scope);
-    }
-}
-
-static struct evd_outcome malformed(struct evd_call *call, const struct evd_parameter *parameter, const char *detail) {
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .detail = evd_text_from(detail),
-                                .members =
-                                    evd_text_print(evd_call_arena(call), "\"parameter\":\"%s\"", parameter->name)};
-}
 
 static struct evd_outcome read_as_of(struct evd_call *call, evd_stamp *ret_stamp) {
     struct evd_argument given = evd_call_argument(call, &evd_parameter_flow_as_of);
     evd_stamp stamp = NOW;
     if (given.count > 0 && !evd_as_of_parse(given.texts[0], &stamp))
-        return malformed(call, &evd_parameter_flow_as_of,
-                         "asOf must be a time with a zone (2026-03-01T09:30:00Z), a date (2026-03-01) or a stamp.");
+        return evd_flow_malformed(
+            call, &evd_parameter_flow_as_of,
+            "asOf must be a time with a zone (2026-03-01T09:30:00Z), a date (2026-03-01) or a stamp.");
     if (given.count > 0 && evd_stamp_ms(stamp) > call->now_ms)
-        return malformed(call, &evd_parameter_flow_as_of, "asOf is in the future. Leave it out for the current flow.");
+        return evd_flow_malformed(call, &evd_parameter_flow_as_of,
+                                  "asOf is in the future. Leave it out for the current flow.");
     *ret_stamp = stamp;
-    return evd_ok();
-}
-
-static struct evd_outcome read_previous(struct walk *walk) {
-    struct evd_call *call = walk->call;
-    struct evd_argument given = evd_call_argument(call, &evd_parameter_previous);
-    const struct evd_flow_report *report;
-    if (given.count == 0) return evd_ok();
-    EVD_WANT(call, FLOW_REPORT, given.id, &report);
-    evd_reader_fetch(call);
-    if (report == NULL) return malformed(call, &evd_parameter_previous, "This project has no such frozen report.");
-    const struct evd_flow_reads previous = evd_flow_report_read(call, report);
-    if (previous.outcome.code != EVD_OK) return previous.outcome;
-    if (!had_happened(walk, evd_flow_report_end_ms(report)))
-        return malformed(call, &evd_parameter_previous, "The previous version is later than the time asked for.");
-    evd_flow_set_previous(walk->tally, report, previous.entries);
     return evd_ok();
 }
 
 void evd_flow_read(struct evd_call *call) {
     struct evd_flow_reads *state = EVD_CALL_STATE(call, evd_flow_reads);
-    struct walk walk = {.call = call, .arena = &call->parts.arenas[0], .as_of = NOW};
-    const struct evd_outcome timely = read_as_of(call, &walk.as_of);
-    state->outcome = evd_flow_rules_read(call, walk.as_of, &walk.rules);
+    struct evd_flow_rules rules = {0};
+    evd_stamp as_of = NOW;
+    const struct evd_outcome timely = read_as_of(call, &as_of);
+    state->outcome = evd_flow_rules_read(call, as_of, &rules);
     if (timely.code != EVD_OK) state->outcome = timely;
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs)) state->outcome = evd_outcome_of(EVD_REFUSED);
     if (state->outcome.code != EVD_OK) return;
-    evd_arena_reset(walk.arena);
-    walk.arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
-    walk.tally = evd_flow_tally_new(walk.arena);
-    state->outcome = read_previous(&walk);
-    if (state->outcome.code != EVD_OK) return;
-    visit_all(&walk, EVD_INDEX_import_sources, visit_source);
-    visit_all(&walk, EVD_INDEX_operations, visit_operation);
-    if (walk.as_of == NOW) {
-        visit_all(&walk, EVD_INDEX_studies, visit_study);
-        visit_all(&walk, EVD_INDEX_removed_studies, visit_study);
-    } else {
-        visit_all(&walk, EVD_INDEX_all_studies, visit_past_study);
-    }
-    visit_all(&walk, EVD_INDEX_citations_of_study, visit_citation);
-    visit_all(&walk, EVD_INDEX_external_steps, visit_step);
-    state->flow = evd_flow_finish(walk.tally, &walk.rules, &state->entries);
-    if (walk.as_of != NOW) state->flow->as_of = evd_stamp_ms(walk.as_of);
+    *state = evd_flow_read_at(call, &rules, (struct evd_flow_time){.studies = as_of, .searches = as_of},
+                              &call->parts.arenas[0]);
+    if (state->outcome.code == EVD_OK && as_of != NOW) state->flow->as_of = evd_stamp_ms(as_of);
 }
 
 struct evd_outcome evd_flow_refuse(struct evd_call *call) {

@@ -6,14 +6,14 @@
 #include "evidenced/domain/flow.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/reader.h"
+#include "evidenced/workflow/flow_count.h"
 #include "evidenced/workflow/flow_profiles.h"
-#include "evidenced/workflow/flow_report.h"
 
 #define EVD_FLOW_PATH             "/v1/projects/{project}/prisma"
 #define EVD_IMPORT_SOURCE_PATH    "/v1/projects/{project}/imports/{operation}/source"
 #define EVD_FLOW_SCOPE_PARAMETERS &evd_parameter_previous, &evd_parameter_flow_as_of
 
-extern const struct evd_parameter evd_parameter_previous, evd_parameter_flow_as_of;
+extern const struct evd_parameter evd_parameter_flow_as_of;
 
 /** A read hook that counts the whole project in the attempt's snapshot, and the refuse hook that goes with it. */
 void evd_flow_read(struct evd_call *call);

@@ -2,6 +2,7 @@
 import type { ProjectApi } from '../api';
 
 export type ProjectScope = { api: ProjectApi; names: boolean; readable: boolean };
+export type ManuscriptScope = { api: ProjectApi; previous?: string };
 export type FormScope = ProjectScope & { form: string };
 
 /** The button shows `label`, or else the extension of `name`. */
@@ -17,7 +18,7 @@ export function savedName(parts: (string | undefined)[], name: string): string {
 }
 
 // Excel and Word need the byte order mark to read accents.
-export const MANUSCRIPT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
+export const MANUSCRIPT_DOWNLOADS: DownloadRow<ManuscriptScope>[] = [
   {
     title: 'Included studies',
     about: 'As a table, or as RIS for a reference manager.',
@@ -31,14 +32,25 @@ export const MANUSCRIPT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     title: 'Full-text exclusions',
     about: 'Each with its reason. They add up to the numbers in the PRISMA diagram.',
     files: [
-      { name: 'excluded.xlsx', load: ({ api }) => api.file('/exports/excluded-studies.xlsx', {}) },
-      { name: 'excluded.csv', load: ({ api }) => api.file('/exports/excluded-studies.csv', {}, { bom: true }) },
+      {
+        name: 'excluded.xlsx',
+        load: ({ api, previous }) => api.file('/exports/excluded-studies.xlsx', {}, { previous }),
+      },
+      {
+        name: 'excluded.csv',
+        load: ({ api, previous }) => api.file('/exports/excluded-studies.csv', {}, { bom: true, previous }),
+      },
     ],
   },
   {
     title: 'Methods',
     about: 'A draft from the project’s records. What you must add is in square brackets.',
-    files: [{ name: 'methods.txt', load: ({ api }) => api.file('/exports/methods.txt', {}, { bom: true }) }],
+    files: [
+      {
+        name: 'methods.txt',
+        load: ({ api, previous }) => api.file('/exports/methods.txt', {}, { bom: true, previous }),
+      },
+    ],
   },
 ];
 

@@ -3,6 +3,7 @@ import { useProject } from '../context';
 import { LeftOut } from '../leading/left-out';
 import { Choice, Download } from '../ui/controls';
 import { Card, Loaded, Page } from '../ui/layout';
+import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { BiasFigures } from './bias-figures';
 import {
@@ -14,6 +15,7 @@ import {
   type DownloadRow,
   type FormScope,
 } from './downloads';
+import { PreviousVersion } from './flow-scope';
 import { MethodsDraft } from './methods-draft';
 import { Omissions } from './omissions';
 import { hasEffects, hasJudgements, resultDownloads } from './results-downloads';
@@ -59,6 +61,7 @@ export function ExportsPage() {
   const forms = useRead(['forms'], () => api.all('/forms', {}));
   const [names, setNames] = useState(false);
   const [readable, setReadable] = useState(true);
+  const previous = useQueryState()[0].previous || undefined;
   const scope = { api, names, readable };
   return (
     <Page
@@ -75,8 +78,9 @@ export function ExportsPage() {
       }
     >
       <Card title="For the manuscript">
-        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={scope} />
-        <MethodsDraft />
+        <PreviousVersion />
+        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api, previous }} />
+        <MethodsDraft key={previous} previous={previous} />
       </Card>
       <Card title="Project">
         {hasRole('reviewer') && (

@@ -4,22 +4,29 @@ import { Field } from '../ui/controls';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 
-export function FlowScope() {
+export function PreviousVersion() {
   const { api } = useProject();
-  const [{ previous, asOf }, change] = useQueryState();
+  const [{ previous }, change] = useQueryState();
   const reports = useRead(['frozen reports'], () => api.get('/prisma/reports', {}, { limit: 200 }));
   return (
+    <Field label="Previous version of the review" hint="Only later searches are counted as new.">
+      <select value={previous ?? ''} onChange={(event) => change({ previous: event.currentTarget.value })}>
+        <option value="">None: count all searches</option>
+        {reports.value?.items.map(({ id, name }) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}
+
+export function FlowScope() {
+  const [{ asOf }, change] = useQueryState();
+  return (
     <div class="row">
-      <Field label="Previous version of the review" hint="Only later searches are counted as new.">
-        <select value={previous ?? ''} onChange={(event) => change({ previous: event.currentTarget.value })}>
-          <option value="">None: count all searches</option>
-          {reports.value?.items.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </Field>
+      <PreviousVersion />
       <Field label="As of an earlier day" hint="The end of that day, in UTC.">
         <input type="date" value={asOf ?? ''} onChange={(event) => change({ asOf: event.currentTarget.value })} />
       </Field>

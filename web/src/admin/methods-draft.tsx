@@ -6,12 +6,12 @@ import { Button } from '../ui/controls';
 const piecesOf = (paragraph: string): string[] => paragraph.split(/(\[[^\]]*\])/);
 
 /** The methods on the page. They are read on request, because that goes through the whole project. */
-export function MethodsDraft() {
+export function MethodsDraft({ previous }: { previous?: string }) {
   const { api } = useProject();
   const [text, setText] = useState('');
   return (
     <>
-      <Button onClick={async () => setText(await (await api.file('/exports/methods.txt', {})).text())}>
+      <Button onClick={async () => setText(await (await api.file('/exports/methods.txt', {}, { previous })).text())}>
         Show the methods
       </Button>
       <div class="stack" aria-live="polite">

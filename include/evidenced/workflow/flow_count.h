@@ -1,0 +1,26 @@
+/* Counting a project's PRISMA flow, for its views and for the exports that must agree with it. */
+#ifndef EVIDENCED_WORKFLOW_FLOW_COUNT_H
+#define EVIDENCED_WORKFLOW_FLOW_COUNT_H
+
+#include "evidenced/workflow/flow_report.h"
+
+extern const struct evd_parameter evd_parameter_previous;
+
+/* The last stamps that a flow counts. UINT64_MAX means now. */
+struct evd_flow_time {
+    evd_stamp studies;
+    evd_stamp searches; /* imports and external steps */
+};
+
+/**
+ * Count the whole project in the attempt's snapshot, as an update if the request names `previous`. The result is in
+ * `arena`, which is reset first and must not be the attempt's. Malformed if `previous` is unknown or too late.
+ */
+struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,
+                                       struct evd_flow_time time, struct evd_arena *arena);
+
+/** Was the step recorded by then, and not yet corrected? If so, gives the time of its first version. Fetches. */
+bool evd_flow_step_is_current(struct evd_call *call, const struct evd_external_step *step, evd_stamp stamp,
+                              int64_t *ret_begun_ms);
+
+#endif
