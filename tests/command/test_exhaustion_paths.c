@@ -167,9 +167,13 @@ static void look_at_sessions(const char *version) {
                                                        &evd_command_export_quotes,
                                                        &evd_command_export_exclusion_quotes,
                                                        &evd_command_export_included_csv,
+                                                       &evd_command_export_included_xlsx,
                                                        &evd_command_export_excluded_csv,
+                                                       &evd_command_export_excluded_xlsx,
                                                        &evd_command_export_methods,
+                                                       &evd_command_export_included_ris,
                                                        &evd_command_export_characteristics_csv,
+                                                       &evd_command_export_characteristics_xlsx,
                                                        &evd_command_verify_project};
     struct evd_ids ids = extraction_ids(&house, shared.f);
     struct reply session = extraction_read(&house, shared.f, 1);
