@@ -157,4 +157,15 @@ story('full texts are attached and read', async () => {
   await audit(page, 'unreadable');
   await choose(page, 'Attach a PDF', 'unlocked.pdf', pdf('text'));
   await ink(page, 'unlocked.pdf');
+
+  const [, scanned, faxed] = review.studies as [string, string, string];
+  await body(ada.post(`${review.path}/studies/${faxed}/link`, { mainReportId: scanned }));
+  const choices = page.getByLabel('File', { exact: true }).locator('option');
+  await go(`screen/${fullTexts.stage}/${scanned}`);
+  await ink(page, 'scan.pdf');
+  assert.deepEqual(await choices.allTextContents(), ['scan.pdf']);
+  await go(`extract/${extraction}/${scanned}`);
+  await page.getByLabel('File', { exact: true }).selectOption({ label: 'A faxed trial: Doe 31986264.pdf' });
+  await ink(page, 'Doe 31986264.pdf');
+  assert.equal(await choices.count(), 2);
 });

@@ -1,29 +1,32 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { DownloadFile } from '../files/download-file';
-import { useFiles } from '../files/transfer';
 import type { Matcher } from '../screening/highlighted';
 import { Loaded, Note } from '../ui/layout';
 import { NoFullText } from './no-full-text';
 import { onShowPassage, type Passage } from './passage';
 import { PdfPane } from './pdf-pane';
+import { useReadableFiles, type ReadableFile } from './use-readable-files';
 
 export type FullTextProps = {
   study: string;
   matcher?: Matcher;
+  /** Also offer the files of the study's other reports. */
+  withLinked?: boolean;
   /** Called when the user has recorded that the full text cannot be retrieved. */
   onNotRetrieved?: () => void;
 };
 
 const isPdf = (file: Schemas['FileView']) => file.mediaType === 'application/pdf';
 
-/** Merged duplicates often have the same paper. */
-const distinct = (files: Schemas['FileView'][]) =>
-  files.filter((file, at) => files.findIndex(({ sha256 }) => sha256 === file.sha256) === at);
+function labelOf({ name, kind, linkedTitle }: ReadableFile): string {
+  const label = kind === 'report' ? name : `${name} (supplement)`;
+  return linkedTitle === undefined ? label : `${linkedTitle}: ${label}`;
+}
 
 /** A study's files, one at a time. A page has one of these, keyed by the study. */
-export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
-  const files = useFiles(study);
+export function FullText({ study, matcher, withLinked = false, onNotRetrieved }: FullTextProps) {
+  const files = useReadableFiles(study, withLinked);
   const [chosen, setChosen] = useState<{ sha256: string; passage?: Passage }>();
   useLayoutEffect(
     () =>
@@ -33,10 +36,11 @@ export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
       }),
     [],
   );
-  const items = distinct(files.value?.items ?? []);
-  const reports = items.filter(({ kind }) => kind === 'report');
+  const items = files.value ?? [];
+  const reports = items.filter(({ kind, linkedTitle }) => kind === 'report' && linkedTitle === undefined);
   const wanted = items.find(({ sha256 }) => sha256 === chosen?.sha256);
   const file = wanted ?? items.find(isPdf) ?? items[0];
+  const subject = items.some(({ linkedTitle }) => linkedTitle !== undefined) ? 'report' : 'study';
   const remedies = (reason: string) => (
     <NoFullText
       study={study}
@@ -51,7 +55,7 @@ export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
       <Loaded from={files}>
         {() => (
           <>
-            {reports.length === 0 && remedies('No full text is attached to this study.')}
+            {reports.length === 0 && remedies(`No full text is attached to this ${subject}.`)}
             {chosen?.passage && !wanted && (
               <Note tone="warn">The quoted file is no longer attached to this study.</Note>
             )}
@@ -67,8 +71,8 @@ export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
               value={file.sha256}
               onChange={(event) => setChosen({ sha256: event.currentTarget.value })}
             >
-              {items.map(({ sha256, name, kind }) => (
-                <option value={sha256}>{kind === 'report' ? name : `${name} (supplement)`}</option>
+              {items.map((item) => (
+                <option value={item.sha256}>{labelOf(item)}</option>
               ))}
             </select>
             <DownloadFile file={file} />
@@ -80,7 +84,7 @@ export function FullText({ study, matcher, onNotRetrieved }: FullTextProps) {
               matcher={matcher}
               passage={wanted && chosen?.passage}
               whenUnreadable={
-                reports.length === 1 && reports[0] === file && remedies('The study has no other full text.')
+                reports.length === 1 && reports[0] === file && remedies(`The ${subject} has no other full text.`)
               }
             />
           ) : (

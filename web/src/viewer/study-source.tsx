@@ -9,7 +9,7 @@ export function StudySource({ study }: { study: Schemas['StudyView'] }) {
   return (
     <div class="stack study-source">
       <StudyText study={study} />
-      <FullText key={study.id} study={study.id} matcher={matcher} />
+      <FullText key={study.id} study={study.id} matcher={matcher} withLinked />
     </div>
   );
 }
