@@ -1,6 +1,6 @@
 // Screening one study after another.
 import type { QueuedVote, Schemas } from '@evidenced/client';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { LastVote, lastVotes } from '../review/last-vote';
 import { NothingLeft } from '../review/nothing-left';
@@ -56,7 +56,9 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
   const last = steps.at(-1);
   // Only for a new step: a study that cannot be retrieved makes none, and its message must stay.
   useMemo(() => last && lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice }), [last]);
+  const [notRetrievedCount, setNotRetrievedCount] = useState(0);
   function passNotRetrieved(study: string) {
+    setNotRetrievedCount(notRetrievedCount + 1);
     lastVotes.set(stage.id, { study, choice: 'notRetrieved' });
     queue.pass();
   }
@@ -72,7 +74,7 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
       lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
       actions={
         <>
-          <LiveProgress stage={stage.id} version={steps.length} />
+          <LiveProgress stage={stage.id} version={steps.length + notRetrievedCount} />
           <a href={link('votes', stage.id)}>My votes</a>
         </>
       }
