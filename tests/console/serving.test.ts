@@ -71,7 +71,7 @@ test('the link of evidenced-local opens the sample project, which survives a res
     await page.getByText(skipped).waitFor({ state: 'detached' });
     await click(page, 'Include I');
     await sees(page, 'You voted to include');
-    await sees(page, 'Your decision');
+    await sees(page, 'You have screened 1,');
     await audit(page, 'sample');
   });
   await withLocalInstance(directory, async link => {

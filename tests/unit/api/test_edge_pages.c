@@ -206,7 +206,8 @@ START_TEST(a_preflight_needs_no_token_and_tells_methods_and_headers) {
     ck_assert_str_eq(evd_raw_header(&response, "Access-Control-Allow-Methods"), "POST, OPTIONS");
     ck_assert_str_eq(
         evd_raw_header(&response, "Access-Control-Allow-Headers"),
-        "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent, Lock-Token");
+        "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent, Lock-Token, "
+        "Range, If-Range");
     ck_assert_str_eq(evd_raw_header(&response, "Access-Control-Max-Age"), "600");
     evd_edge_ask(&fixture, &response,
                  "OPTIONS /v1/projects HTTP/1.1\r\nHost: x\r\nOrigin: https://evil.example.org\r\n"
