@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Chain } from '../http/support/chain.js';
 import { Daemon } from '../http/support/daemon.js';
-import { approve } from '../http/support/gold.js';
+import { approve, taskPath } from '../http/support/gold.js';
+import { body } from '../http/support/screening.js';
 import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from './browser.js';
 
 test('the list keeps its filters and place for Back, and a study is managed from its page', { skip }, async t => {
@@ -13,7 +14,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   const rows = Array.from({ length: 150 }, (_, n) => ({
     title: `Zinc for pneumonia in children, trial ${100 + n}`, authors: 'Okafor, N.; Lindqvist, S.', journal: 'Lung Research', year: 1870 + n, abstract: `We gave zinc for ${n} days.`,
   }));
-  const study = (await review.addStudies(rows)).rows[0]!.studyId!;
+  const ids = (await review.addStudies(rows)).rows.map(row => row.studyId!), study = ids[0]!, second = ids[100]!;
   await chain.include(study);
   for (const reviewer of [chain.ada, chain.ben]) await chain.extract(reviewer, study, 'complete');
   await approve(review);
@@ -39,6 +40,10 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(card(page, 'Tags'), 'private');
   await click(page, 'Correct');
   await dialog.getByLabel('Year').fill('2021');
+  await dialog.getByLabel('DOI').fill('none');
+  await click(dialog, 'Save');
+  await sees(dialog, 'The DOI is not valid.');
+  await dialog.getByLabel('DOI').clear();
   await click(dialog, 'Save');
   await sees(page, 'Lung Research · 2021');
   await click(page, 'Merge');
@@ -56,6 +61,51 @@ test('the list keeps its filters and place for Back, and a study is managed from
     await dialog.getByLabel('Reason').fill('A slip');
     await click(dialog, submit);
     await sees(page, result);
+    await sees(card(page, 'History'), 'A duplicate was merged into it');
   }
+
+  await click(page, 'Link a report');
+  await dialog.getByRole('searchbox').fill('trial 200');
+  await click(dialog, 'Find');
+  await click(dialog, 'Link');
+  await sees(card(page, 'Reports of this study'), 'Main report');
+  await chain.include(second);
+  await visit(page, 'Included');
+  await sees(page, 'PRISMA counts 1 study with 2 reports.');
+  await sees(page, /^2 reports$/);
+  await sees(page.getByRole('row', { name: 'trial 200' }), 'Part of another study');
+
+  const { answers } = await body(review.admin.get(`${taskPath(review, study)}/gold`));
+  await body(review.admin.post(`${taskPath(review, study)}/queries`, { revision: answers[0].revision, message: 'See table 2.' }));
+  await visit(page, 'Inbox');
+  await click(page, 'Queries');
+  await click(page, 'Answer');
+  await page.getByLabel('Your reply').fill('Agreed');
+  await click(page, 'It needs correcting');
+  await click(page, 'Correct it');
+  await sees(page, 'A query asks to correct this answer');
+  await sees(page, 'See table 2.');
+  await audit(page, 'accepted-query');
+
+  await visit(page, 'PRISMA');
+  await page.getByLabel('As of an earlier day').fill('2999-01-01');
+  await sees(page, 'That day has not ended yet');
+  await page.getByLabel('Name of the report').fill('Submitted');
+  await click(page, 'Freeze');
+  await card(page, 'Submitted').waitFor();
+  await page.reload();
+  await card(page, 'Submitted').getByText('The numbers as a table').click();
+  await sees(page, 'Reports included (other methods)');
+
+  await visit(page, 'Import');
+  await click(page, 'Move in');
+  await page.getByRole('button', { name: 'Move in here' }).first().click();
+  await page.getByRole('alertdialog').waitFor();
+  await page.goBack();
+  await page.getByRole('alertdialog').waitFor({ state: 'detached' });
+
+  const { stage } = await review.addForm();
+  await visit(page, 'Studies');
+  await page.getByLabel('Stage').selectOption(stage);
   assert.deepEqual(faults, []);
 });

@@ -66,9 +66,14 @@ export class ProjectApi {
   }
 
   /** Every item of a list that is known to be short. */
-  async all<P extends Readable>(path: P, ids: Ids<P>): Promise<Item<AnswerOf<Operation<P, 'get'>>>[]> {
+  async all<P extends Readable>(
+    path: P,
+    ids: Ids<P>,
+    query?: Query<P>,
+  ): Promise<Item<AnswerOf<Operation<P, 'get'>>>[]> {
     const items: never[] = [];
-    for await (const item of this.client.reads.each(this.#template(path), this.#request(ids))) items.push(item);
+    for await (const item of this.client.reads.each(this.#template(path), this.#request(ids, { query })))
+      items.push(item);
     return items;
   }
 

@@ -1,7 +1,7 @@
 // What every page of a project shares.
 import type { Schemas } from '@evidenced/client';
 import { createContext } from 'preact';
-import { useContext } from 'preact/hooks';
+import { useContext, useEffect } from 'preact/hooks';
 import type { ProjectApi } from './api';
 
 export type Project = {
@@ -17,6 +17,14 @@ export type Project = {
 
 export const ProjectContext = createContext<Project | null>(null);
 export const useProject = (): Project => useContext(ProjectContext)!;
+
+/** For a page that shows every stage, since a colleague may have added or replaced one. */
+export function useFreshProject(): Project {
+  const project = useProject();
+  useEffect(() => void project.refresh(), []);
+  return project;
+}
+
 export const projectLink = (project: string, ...segments: string[]): string =>
   ['#/projects', project, ...segments].join('/');
 

@@ -4,6 +4,9 @@ import { Field } from '../ui/controls';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 
+/** Whether `day`, such as 2026-01-31, is over in UTC. */
+export const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
+
 export function PreviousVersion() {
   const { api } = useProject();
   const [{ previous }, change] = useQueryState();

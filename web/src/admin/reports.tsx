@@ -1,5 +1,4 @@
 // The PRISMA diagram.
-import { useState } from 'preact/hooks';
 import { ok } from '../api';
 import { useProject } from '../context';
 import { Button, Download, Field, Form, textOf } from '../ui/controls';
@@ -7,12 +6,16 @@ import { dateTime } from '../ui/format';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../ui/layout';
-import { FlowScope } from './flow-scope';
+import { FlowScope, hasEnded } from './flow-scope';
+
+/** The diagram's two columns use the same labels. */
+const stepOf = (key: string, label: string) => (key.startsWith('other_') ? `${label} (other methods)` : label);
 
 export function PrismaPage() {
-  const { api, hasRole } = useProject(),
-    [report, setReport] = useState<string>();
-  const [{ previous, asOf }] = useQueryState();
+  const { api, hasRole } = useProject();
+  const [{ previous, asOf: day, report }, change] = useQueryState();
+  const setReport = (id?: string) => change({ report: id });
+  const asOf = day && hasEnded(day) ? day : undefined;
   const query = report ? { report } : { previous, asOf };
   const svg = () => api.file('/prisma.svg', {}, query);
   const page = useRead(['prisma', query], () =>
@@ -40,6 +43,7 @@ export function PrismaPage() {
       }
     >
       {!report && <FlowScope />}
+      {!report && day && !asOf && <Note>That day has not ended yet, so these are the current numbers.</Note>}
       <Loaded from={page}>
         {([{ flow, report: frozen }, diagram]) => (
           <Card
@@ -64,8 +68,8 @@ export function PrismaPage() {
               <summary>The numbers as a table</summary>
               <Table
                 columns={['Step', 'Number', 'Of which']}
-                rows={flow.counts.map(({ label, n, parts }) => [
-                  label,
+                rows={flow.counts.map(({ key, label, n, parts }) => [
+                  stepOf(key, label),
                   n,
                   parts?.map((part) => `${part.label}: ${part.n}`).join('; '),
                 ])}

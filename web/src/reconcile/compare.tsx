@@ -13,6 +13,7 @@ import { count } from '../ui/format';
 import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { StudySource } from '../viewer/study-source';
+import { AcceptedQueries } from './accepted-queries';
 import { Autosave } from './autosave';
 import {
   candidateLabel,
@@ -210,6 +211,7 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
 
   return (
     <div class="stack">
+      <AcceptedQueries {...opened.ids} />
       {unsaved && (
         <Note>
           <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>

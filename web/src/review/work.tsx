@@ -1,6 +1,5 @@
 import type { Schemas } from '@evidenced/client';
-import { useEffect } from 'preact/hooks';
-import { useProject } from '../context';
+import { useFreshProject, useProject } from '../context';
 import { titleOf } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, PagedList } from '../ui/layout';
@@ -39,9 +38,7 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
 }
 
 export function WorkPage() {
-  const { api, stages, link, hasRole, refresh } = useProject();
-  // A colleague may have added or deleted a stage since the project was opened.
-  useEffect(() => void refresh(), []);
+  const { api, stages, link, hasRole } = useFreshProject();
   const first = useRead(['first study'], () => api.get('/studies', {}, { limit: 1 }));
   return (
     <Page title="My work" lead="Where the review stands, and what is waiting for you.">

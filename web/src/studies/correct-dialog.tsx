@@ -1,3 +1,4 @@
+import { problemOf } from '../api';
 import { useProject } from '../context';
 import { STUDY_FIELDS } from '../leading/file-options';
 import { Button, Field, Form, textOf } from '../ui/controls';
@@ -16,12 +17,25 @@ function correctionOf(study: Study, data: FormData) {
   return changed.length > 0 && { set: Object.fromEntries(set), clear: changed.filter((field) => !textOf(data, field)) };
 }
 
+/** The server's message does not say which identifier it means. */
+function nameIdentifiers(error: unknown): never {
+  const errors = problemOf(error, 'ValidationFailed')?.errors ?? [];
+  const malformed = FIELDS.filter((field) =>
+    errors.some(({ code, pointer }) => code === 'malformedIdentifier' && pointer === `/set/${field}`),
+  );
+  if (malformed.length === 0) throw error;
+  throw new Error(malformed.map((field) => `The ${STUDY_FIELDS[field]} is not valid.`).join(' '));
+}
+
 export function CorrectDialog({ study, onClose }: { study: Study; onClose: () => void }) {
   const { api } = useProject();
   async function save(data: FormData) {
     const correction = correctionOf(study, data);
     const { id, metadataVersion } = study;
-    if (correction) await api.post('/studies/{study}/correction', { study: id }, { metadataVersion, ...correction });
+    if (correction)
+      await api
+        .post('/studies/{study}/correction', { study: id }, { metadataVersion, ...correction })
+        .catch(nameIdentifiers);
     onClose();
   }
   return (

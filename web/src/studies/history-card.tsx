@@ -9,7 +9,7 @@ import { readHistory } from './history';
 export function HistoryCard({ study }: { study: Study }) {
   const project = useProject();
   const members = useMembers();
-  const history = useRead(['study history', study.id, study.version], async () => ({
+  const history = useRead(['study history', study.id, study.version, project.stages.map(({ id }) => id)], async () => ({
     entries: await readHistory(project, study),
     citations: await project.api.all('/studies/{study}/citations', { study: study.id }),
   }));

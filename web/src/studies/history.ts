@@ -77,9 +77,12 @@ async function readExtractions(api: ProjectApi, study: string, stages: Stage[]):
 
 /** Newest first. */
 export async function readHistory({ api, stages, hasRole }: Project, study: Study): Promise<Entry[]> {
+  // The votes of a removed or merged study cannot be read.
   const screened = stages.filter(
     (stage, at) =>
-      screeningIn(study, stage) && stages.findIndex(({ profileId }) => profileId === stage.profileId) === at,
+      !study.removed &&
+      screeningIn(study, stage) &&
+      stages.findIndex(({ profileId }) => profileId === stage.profileId) === at,
   );
   const parts = await Promise.all([
     hasRole('admin') ? readEvents(api, study.id) : [],

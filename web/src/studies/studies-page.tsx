@@ -1,5 +1,5 @@
 // The project's studies, filtered and sorted.
-import { useProject } from '../context';
+import { useFreshProject, useProject } from '../context';
 import { Button, Field, Form, textOf } from '../ui/controls';
 import { count } from '../ui/format';
 import { Card, Empty, Loaded, Note, Page } from '../ui/layout';
@@ -11,11 +11,17 @@ import { OutcomeButtons } from './outcome-buttons';
 import { StudyTable } from './study-table';
 import { useStudies } from './use-studies';
 
-const studiesIn = (n: number) => count(n, 'study', 'studies');
+type Props = {
+  title: string;
+  lead?: string;
+  /** Filters that apply until the user chooses others. */
+  preset?: Filters;
+  /** Some studies have several rows, so the rows are counted as reports. */
+  listsReports?: boolean;
+};
 
-/** `preset` holds filters that apply until the user chooses others. */
-function StudiesList({ title, preset }: { title: string; preset?: Filters }) {
-  const { api, stages, link, hasRole } = useProject();
+function StudiesList({ title, lead, preset, listsReports }: Props) {
+  const { api, stages, link, hasRole } = useFreshProject();
   const [chosen, choose] = useQueryState();
   const filters: Filters = { ...preset, ...chosen };
   const stage = stages.find(({ id }) => id === filters['stage']);
@@ -36,9 +42,10 @@ function StudiesList({ title, preset }: { title: string; preset?: Filters }) {
   );
   const progress = read.value?.id === counted?.id ? read.value : undefined;
   const total = totalOf({ ...filters, stage: counted?.id }, progress);
+  const studiesIn = (n: number) => (listsReports ? count(n, 'report') : count(n, 'study', 'studies'));
 
   return (
-    <Page title={title} lead={preset && stage && `Included at ${stage.name}`}>
+    <Page title={title} lead={lead}>
       <Card>
         <Form inline submit="Search" onSubmit={(data) => change({ q: textOf(data, 'q') })}>
           <Field label="Title, abstract, author or DOI">
@@ -92,6 +99,20 @@ function StudiesList({ title, preset }: { title: string; preset?: Filters }) {
 export const StudiesPage = () => <StudiesList title="Studies" />;
 
 export function IncludedPage() {
-  const stage = lastScreening(useProject().stages);
-  return <StudiesList title="Included" preset={stage && { stage: stage.id, outcome: 'Included' }} />;
+  const { api, stages } = useProject();
+  const stage = lastScreening(stages);
+  const counts = useRead(['included in PRISMA'], () => api.get('/prisma', {})).value?.flow.counts;
+  const [studies = 0, reports = 0] = ['new_studies', 'new_reports'].map(
+    (wanted) => counts?.find(({ key }) => key === wanted)?.n,
+  );
+  const listsReports = reports > studies;
+  const inPrisma = `PRISMA counts ${count(studies, 'study', 'studies')} with ${count(reports, 'report')}.`;
+  return (
+    <StudiesList
+      title="Included"
+      lead={stage && `Included at ${stage.name}. ${listsReports ? inPrisma : ''}`}
+      preset={stage && { stage: stage.id, outcome: 'Included' }}
+      listsReports={listsReports}
+    />
+  );
 }

@@ -1,6 +1,6 @@
 // One study, as a set of cards.
 import { useEffect } from 'preact/hooks';
-import { useProject } from '../context';
+import { useFreshProject } from '../context';
 import { FilesCard } from '../files/files-card';
 import { RetrievalStatus } from '../leading/retrieval-status';
 import { useStudy } from '../leading/study-link';
@@ -15,7 +15,7 @@ import { StageCard } from './stage-card';
 import { StudyTags } from './study-tags';
 
 export function StudyPage({ study: id }: { study: string }) {
-  const { api, stages, link, hasRole, archived } = useProject();
+  const { api, stages, link, hasRole, archived } = useFreshProject();
   const page = useRead(['study page', id], () => api.get('/studies/{study}', { study: id }, { details: true }));
   // RetrievalStatus reads this again after a change, which can move the study between stages.
   const record = useStudy(id);

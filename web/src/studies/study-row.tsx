@@ -3,7 +3,7 @@ import { useProject } from '../context';
 import { titleOf } from '../ui/format';
 import { Badge } from '../ui/layout';
 import type { Stage, Study } from './filters';
-import { furthestStage } from './status';
+import { furthestStage, OUTSIDE } from './status';
 import { StatusBadge } from './status-badge';
 
 type Props = { study: Study; index: number; stage?: Stage; measure: Ref<HTMLTableRowElement> };
@@ -33,6 +33,9 @@ export function StudyRow({ study, index, stage, measure }: Props) {
         {study.removed && <Badge tone="bad">Removed</Badge>}
         {shown && <StatusBadge study={study} stage={shown} />}
         {shown && !stage && <small class="clamped">{shown.name}</small>}
+        {study.stages?.some(({ position }) => position === 'linked') && (
+          <small class="clamped">{OUTSIDE['linked']}</small>
+        )}
       </td>
     </tr>
   );

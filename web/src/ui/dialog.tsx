@@ -30,11 +30,14 @@ export function Dialog({ title, role, onClose, children }: Props) {
   );
 }
 
-/** Resolves to whether the user agreed. */
+/** Resolves to whether the user agreed. Leaving the page, as with Back, declines. */
 export function askToConfirm(question: string, agree: ComponentChildren): Promise<boolean> {
   const host = document.body.appendChild(document.createElement('div'));
   return new Promise((resolve) => {
+    const decline = () => close('');
+    addEventListener('hashchange', decline);
     function close(result: string) {
+      removeEventListener('hashchange', decline);
       render(null, host);
       host.remove();
       resolve(result === 'agree');
