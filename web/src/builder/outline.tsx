@@ -43,7 +43,7 @@ export function Outline({ draft, open, onOpen, problems }: Props) {
   const tree = useMemo(() => new FormTree(draft.questions, []), [draft.questions]);
   const numbers = new Map(draft.questions.map(({ id }, index) => [id, index + 1]));
   const [announcement, setAnnouncement] = useState('');
-  // Moving an element in the document takes the focus from it, and nesting draws it anew.
+  // Moving an element in the document takes the focus from it, and nesting draws it again.
   const focusNext = useRef('');
   useLayoutEffect(() => {
     const lost = document.activeElement === document.body && open ? `title/${open}` : '';
