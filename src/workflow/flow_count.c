@@ -94,10 +94,13 @@ bool evd_flow_step_is_current(struct evd_call *call, const struct evd_external_s
     evd_reader_fetch(call);
     if (step->base.stamp > stamp || (correction != NULL && correction->base.stamp <= stamp)) return false;
     *ret_begun_ms = step->at;
-    for (const struct evd_external_step *first = step; first != NULL && !evd_uuid_is_nil(first->supersedes);) {
-        EVD_WANT(call, EXTERNAL_STEP, first->supersedes, &first);
+    for (evd_uuid id = step->supersedes; !evd_uuid_is_nil(id);) {
+        const struct evd_external_step *earlier;
+        EVD_WANT(call, EXTERNAL_STEP, id, &earlier);
         evd_reader_fetch(call);
-        if (first != NULL) *ret_begun_ms = first->at;
+        if (earlier == NULL) break;
+        *ret_begun_ms = earlier->at;
+        id = earlier->supersedes;
     }
     return true;
 }
