@@ -115,10 +115,6 @@ async function scale(size: number): Promise<void> {
   const training = (): Promise<number[]> => Promise.all(['sum', 'count'].map(part => metric(daemon, `evidenced_ranking_training_seconds_${part}`)));
   const before = await training(), next = await nextTime(priority, reviewer, includes, samples), after = await training();
   report('ranking-next', next, await nextTime(random, reviewer, includes, samples));
-  const peer = spawnSync(process.env['PYTHON'] ?? 'python3', ['tests/load/ranking_baseline.py', String(labels)],
-    { input: studies.map(study => `${study.title} ${study.abstract}`).join('\n'), encoding: 'utf8' });
-  if (peer.status !== 0) console.error('no baseline for ranking-retrain: it needs scikit-learn');
-  report('ranking-retrain', (after[0]! - before[0]!) / (after[1]! - before[1]!), peer.status === 0 ? Number(peer.stdout) : undefined);
 
   const other = await Review.ready(daemon, labels), extractors = [await other.member('reviewer'), await other.member('reviewer')];
   const saves = async (who: Caller): Promise<number> =>
@@ -131,6 +127,12 @@ async function scale(size: number): Promise<void> {
   report('ranking-resident', await metric(daemon, 'process_resident_memory_bytes') / 2 ** 20, 500);
   report('ranking-model-size', await metric(daemon, 'evidenced_ranking_memory_bytes') / 2 ** 20);
   await daemon.done();
+
+  // Last, because it blocks for longer than the daemon keeps an idle connection.
+  const peer = spawnSync(process.env['PYTHON'] ?? 'python3', ['tests/load/ranking_baseline.py', String(labels)],
+    { input: studies.map(study => `${study.title} ${study.abstract}`).join('\n'), encoding: 'utf8' });
+  if (peer.status !== 0) console.error('no baseline for ranking-retrain: it needs scikit-learn');
+  report('ranking-retrain', (after[0]! - before[0]!) / (after[1]! - before[1]!), peer.status === 0 ? Number(peer.stdout) : undefined);
 }
 
 const [out, job, number] = process.argv.slice(2);
