@@ -35,7 +35,7 @@ static bool is_given(const struct evd_call *call, const struct evd_parameter *pa
 struct evd_outcome evd_study_filter_check(struct evd_call *call) {
     static const struct evd_parameter *const of_stage[] = {&evd_parameter_outcome, &evd_parameter_vote,
                                                            &evd_parameter_gold_state};
-    for (size_t i = 0; i < sizeof of_stage / sizeof *of_stage; i++)
+    for (size_t i = 0; i < sizeof of_stage / sizeof(const struct evd_parameter *); i++)
         if (is_given(call, of_stage[i]) && evd_uuid_is_nil(call->page.stage))
             return evd_bad_parameter(call, of_stage[i]->name, "must be used together with `stage`");
     if (is_given(call, &evd_parameter_removed) && evd_call_argument(call, &evd_parameter_removed).number == 1 &&

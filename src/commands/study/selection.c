@@ -48,7 +48,7 @@ struct walk {
 
 bool evd_selection_is_wanted(const struct evd_call *call) {
     static const struct evd_parameter *const parameters[] = {EVD_SELECTION_PARAMETERS};
-    for (size_t i = 0; i < sizeof parameters / sizeof *parameters; i++) {
+    for (size_t i = 0; i < sizeof parameters / sizeof(const struct evd_parameter *); i++) {
         struct evd_argument argument = evd_call_argument(call, parameters[i]);
         if (parameters[i]->kind == EVD_PARAMETER_FLAG ? argument.number == 1 : argument.count > 0) return true;
     }
