@@ -46,7 +46,7 @@ function linkedPackages(): string[] {
   const libraries = ['evidenced', 'evidencectl'].flatMap(program =>
     [...output('objdump', ['-p', join(programs, program)]).matchAll(/NEEDED +(\S+)/g)].map(([, name]) => name!));
   const owners = [...new Set(libraries)].map(name => output('dpkg', ['-S', `*/${name}`]).split(':', 1)[0]!);
-  return [...new Set(owners)].filter(name => name !== 'libc6').sort();
+  return [...new Set(owners)].filter(name => !name.startsWith('libc6')).sort(); // libc6-i386 has a libm too
 }
 
 /** Packages have the image's names only where the tests run on its release. */
