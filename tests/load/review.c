@@ -72,16 +72,20 @@ static void add_studies(struct project *project) {
     }
 }
 
+static void add_reviewer(const struct project *project, unsigned person, bool is_admin) {
+    char id[BENCH_TEXT_BYTES];
+    evd_uuid_format(bench_person(person), id);
+    create(project, "members",
+           json_pack("{s:s, s:[s, s*]}", "investigatorId", id, "roles", "reviewer", is_admin ? "admin" : NULL), id);
+}
+
 static struct project project_of(struct bench_asker asker, unsigned size) {
     struct project project = {.asker = asker, .path = "/v1", .size = size};
     char id[BENCH_TEXT_BYTES];
     create(&project, "projects", json_pack("{s:s}", "name", "Review"), id);
     (void)snprintf(project.path, sizeof project.path, "/v1/projects/%s", id);
-    for (unsigned i = 0; i <= CLIENTS; i++) {
-        evd_uuid_format(bench_person(i), id);
-        create(&project, "members",
-               json_pack("{s:s, s:[s, s*]}", "investigatorId", id, "roles", "reviewer", i == 0 ? "admin" : NULL), id);
-    }
+    for (unsigned i = 0; i <= CLIENTS; i++)
+        add_reviewer(&project, i, i == 0);
     create(&project, "profiles",
            json_pack("{s:s, s:{s:{s:s}}}", "name", "P", "definition", "agreement", "mode", "single"), id);
     create(&project, "stages", json_pack("{s:s, s:s}", "name", "Screening", "profileId", id), project.screening);
@@ -283,14 +287,19 @@ static void measure_list(const struct bench_setting *setting, const char *name, 
     for (size_t i = 0; i < 2; i++) {
         (void)snprintf(query, sizeof query, "studies?stage=%.36s&outcome=Pending&details=true", projects[i].screening);
         await_listings(&projects[i], query);
+        add_reviewer(&projects[i], 1, true); /* the fleet's client must see outcomes */
         (void)snprintf(paths[i], sizeof paths[i], "%s/%s", projects[i].path, query);
+    }
+    for (size_t i = 0; i < 2; i++) { /* only now: the daemon closes an idle connection */
         fleets[i] = bench_fleet_new(projects[i].asker.self, 1, bench_readers(paths[i], 200));
         sides[i] = bench_fleet_side(fleets[i]);
     }
     bench_compare(sides, 2, setting->rounds, setting->seconds, results);
     bench_row(name, 1e6 / results[1].round.rate, "us", 1e6 / results[0].round.rate, 1 / results[1].ratio, NAN);
-    bench_fleet_free(fleets[0]);
-    bench_fleet_free(fleets[1]);
+    for (size_t i = 0; i < 2; i++) {
+        bench_fleet_free(fleets[i]);
+        add_reviewer(&projects[i], 1, false);
+    }
 }
 
 /* Through Next, which leaves deleted index entries in long runs. */
