@@ -144,6 +144,16 @@ static bool follows_profile(const struct evd_profile_summary *entry, const struc
            (int64_t)entry->outcome->inputs.count == tally.includes + tally.excludes;
 }
 
+/* A revised policy can start or stop counting an overrule while the same votes count. */
+static bool follows_overrule(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    const struct evd_screening_outcome *stored = entry->outcome;
+    enum evd_screening_result candidate = (enum evd_screening_result)stored->candidate.value;
+    if (!evd_uuid_is_nil(stored->adjudication) || candidate == EVD_SCREENING_PENDING ||
+        candidate == EVD_SCREENING_CONFLICT)
+        return true;
+    return (stored->final.value == EVD_SCREENING_CONFLICT) == contradicts_overrule(entry, profile, candidate);
+}
+
 bool evd_screening_has_old_rules(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
     const struct evd_screening_outcome *stored = entry->outcome;
     if (stored == NULL || stored->candidate.value == EVD_SCREENING_CONFLICT || !evd_uuid_is_nil(stored->adjudication))
@@ -154,7 +164,8 @@ bool evd_screening_has_old_rules(const struct evd_profile_summary *entry, const 
 }
 
 bool evd_screening_is_current(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
-    return entry->outcome == NULL || (follows_profile(entry, profile) && !evd_screening_has_old_rules(entry, profile));
+    return entry->outcome == NULL || (follows_profile(entry, profile) && follows_overrule(entry, profile) &&
+                                      !evd_screening_has_old_rules(entry, profile));
 }
 
 static int final_result(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {

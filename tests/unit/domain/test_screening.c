@@ -113,6 +113,24 @@ START_TEST(an_adjudication_outlives_a_change_of_mode) {
 }
 END_TEST
 
+START_TEST(an_outcome_is_outdated_when_a_policy_changes_only_whether_an_overrule_counts) {
+    struct fixture fixture;
+    play(&fixture, (struct evd_agreement){.mode = evd_name_of(SINGLE)}, "i!");
+    const struct evd_decision again = {
+        .base.id = {{2, 2}}, .author = person(0), .profile_seq = 3, .verdict = evd_name_of(EVD_VERDICT_INCLUDE)};
+    evd_screening_apply(&fixture.study, &fixture.profile, &again, &fixture.arena);
+    for (int64_t from = 3; from >= 2; from--) {
+        fixture.profile.counted_from_seq = from;
+        ck_assert(!evd_screening_is_current(entry_of(&fixture), &fixture.profile));
+        evd_screening_apply(&fixture.study, &fixture.profile, NULL, &fixture.arena);
+        ck_assert(evd_screening_is_current(entry_of(&fixture), &fixture.profile));
+        ck_assert_int_eq(entry_of(&fixture)->outcome->final.value,
+                         from == 3 ? EVD_SCREENING_INCLUDED : EVD_SCREENING_CONFLICT);
+    }
+    evd_arena_done(&fixture.arena);
+}
+END_TEST
+
 START_TEST(a_later_list_changes_the_wording_of_a_reason_and_nothing_else) {
     static const char *const cases[][2] = {{"ab", "New A"},  {"ba", "New A"},  {"bc", "New B"},
                                            {"cc", "Old C"},  {"an", "New A"},  {"ebi", "New B"},
@@ -172,5 +190,6 @@ START_TEST(roles_and_the_outcome_decide_what_is_blinded) {
 END_TEST
 
 EVD_TEST_MAIN("domain: screening", each_agreement_mode_gives_its_result, an_adjudication_outlives_a_change_of_mode,
+              an_outcome_is_outdated_when_a_policy_changes_only_whether_an_overrule_counts,
               a_later_list_changes_the_wording_of_a_reason_and_nothing_else,
               roles_and_the_outcome_decide_what_is_blinded)
