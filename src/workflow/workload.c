@@ -11,8 +11,8 @@
 
 enum { SESSION_PAGE = 32 };
 
-size_t evd_incomplete_sessions_read(struct evd_call *call, evd_uuid reviewer, evd_uuid form,
-                                    const struct evd_form_session *const **ret_sessions) {
+static size_t read_incomplete_sessions(struct evd_call *call, evd_uuid reviewer, evd_uuid form,
+                                       const struct evd_form_session *const **ret_sessions) {
     const struct evd_value equal[] = {
         {.kind = EVD_VALUE_UUID, .uuid = reviewer},
         {.kind = EVD_VALUE_TEXT,
@@ -23,18 +23,41 @@ size_t evd_incomplete_sessions_read(struct evd_call *call, evd_uuid reviewer, ev
     return evd_reader_scan_all(call, scan, ret_sessions);
 }
 
+/* Reads the studies of the first page of these sessions, and returns its size. */
+static size_t read_page_studies(struct evd_call *call, const struct evd_form_session *const *sessions, size_t count,
+                                const struct evd_study *ret_studies[static SESSION_PAGE]) {
+    size_t page = count < SESSION_PAGE ? count : SESSION_PAGE;
+    for (size_t i = 0; i < page; i++)
+        EVD_WANT(call, STUDY, sessions[i]->study, &ret_studies[i]);
+    evd_reader_fetch(call);
+    return page;
+}
+
+struct evd_uuids evd_incomplete_studies_read(struct evd_call *call, evd_uuid reviewer, evd_uuid form) {
+    const struct evd_form_session *const *sessions;
+    size_t count = read_incomplete_sessions(call, reviewer, form, &sessions);
+    struct evd_uuids ids = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count), 0};
+    for (size_t from = 0; from < count; from += SESSION_PAGE) {
+        const struct evd_study *studies[SESSION_PAGE];
+        size_t page = read_page_studies(call, sessions + from, count - from, studies);
+        for (size_t i = 0; i < page; i++) {
+            const struct evd_study *study =
+                sessions[from + i]->is_set_aside ? NULL : evd_study_primary_read(call, studies[i]);
+            if (study != NULL) ids.items[ids.count++] = study->base.id;
+        }
+    }
+    return ids;
+}
+
 /* Has the reviewer so many incomplete sessions that are not dormant? Reads their studies only if that is possible. */
 static bool has_unfinished(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules,
                            size_t wanted) {
     if (rules->form == NULL) return false;
     const struct evd_form_session *const *sessions;
-    size_t count = evd_incomplete_sessions_read(call, reviewer, rules->form->base.id, &sessions);
+    size_t count = read_incomplete_sessions(call, reviewer, rules->form->base.id, &sessions);
     for (size_t from = 0; wanted > 0 && from + wanted <= count; from += SESSION_PAGE) {
         const struct evd_study *studies[SESSION_PAGE];
-        size_t page = count - from < SESSION_PAGE ? count - from : SESSION_PAGE;
-        for (size_t i = 0; i < page; i++)
-            EVD_WANT(call, STUDY, sessions[from + i]->study, &studies[i]);
-        evd_reader_fetch(call);
+        size_t page = read_page_studies(call, sessions + from, count - from, studies);
         for (size_t i = 0; i < page && wanted > 0; i++) {
             if (sessions[from + i]->is_set_aside) continue;
             const struct evd_study *study = evd_study_primary_read(call, studies[i]);

@@ -217,6 +217,17 @@ test('next tells own unfinished work from work that needs others', async () => {
   assert.deepEqual(await chain.work(ada), noWork);
 });
 
+test('next finds own unfinished work that a merge has moved, while a slot is free', async () => {
+  const chain = await Chain.ready(daemon, 2), { review, ada, ben } = chain, [primary, duplicate] = review.studies as [string, string];
+  await body(review.admin.finish(`${chain.extraction}/settings`, { body: { baseVersion: 2, capacity: { target: 2, cap: 3 } } }));
+  for (const study of review.studies) await chain.include(study);
+  await chain.extract(ada, duplicate, 'save');
+  await chain.extract(ben, primary, 'complete');
+  await body(review.admin.finish(`${review.path}/studies/${duplicate}/merge`, { body: { into: primary } }));
+  const { reason, ownWorkLeft } = await chain.next(ada);
+  assert.deepEqual([reason, ownWorkLeft], ['poolEmpty', true]);
+});
+
 test('stages cannot require each other', async () => {
   const { review, abstracts, fullText } = await Chain.ready(daemon, 1), { admin } = review;
   const third = await Screening.add(review, single, { requiresInclude: fullText.profile });

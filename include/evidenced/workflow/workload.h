@@ -15,9 +15,8 @@ struct evd_workload {
 /** rules: NULL to leave `at_limit` false. The study that the path names does not count towards the limit. */
 struct evd_workload evd_workload_read(struct evd_call *call, evd_uuid reviewer, const struct evd_stage_rules *rules);
 
-/** The reviewer's sessions on the form that are saved but not completed, dormant ones included. */
-size_t evd_incomplete_sessions_read(struct evd_call *call, evd_uuid reviewer, evd_uuid form,
-                                    const struct evd_form_session *const **ret_sessions);
+/** The studies on which the reviewer's session of the form is saved but not completed; after a merge, the primary. */
+struct evd_uuids evd_incomplete_studies_read(struct evd_call *call, evd_uuid reviewer, evd_uuid form);
 
 /** Write the queue. Every new claim must be recorded here. claimed: its study; nil for none. */
 void evd_workload_write(struct evd_call *call, const struct evd_workload *workload, evd_uuid claimed);

@@ -19,8 +19,7 @@ struct next {
     struct evd_workload workload;
     struct evd_pool_cursor cursor;
     size_t spent;
-    const struct evd_form_session *const *incomplete; /* the caller's */
-    size_t incomplete_count;
+    struct evd_uuids incomplete; /* the studies with such a session of the caller */
     bool needs_fill, has_read_incomplete;
     struct evd_study_update *found;
     struct evd_slot slot;
@@ -58,12 +57,9 @@ static void prefetch_entries(struct evd_call *call, const struct evd_workflow *w
 
 static bool is_incomplete(struct evd_call *call, struct next *state, evd_uuid study) {
     if (!state->has_read_incomplete)
-        state->incomplete_count =
-            evd_incomplete_sessions_read(call, call->caller, state->rules->settings->form, &state->incomplete);
+        state->incomplete = evd_incomplete_studies_read(call, call->caller, state->rules->settings->form);
     state->has_read_incomplete = true;
-    for (size_t i = 0; i < state->incomplete_count; i++)
-        if (evd_uuid_equal(state->incomplete[i]->study, study)) return true;
-    return false;
+    return evd_uuids_contain(state->incomplete, study);
 }
 
 /* Would a study that the caller has worked on meet its target if they finished their session? */
