@@ -22,7 +22,7 @@ CONSOLE_PREBUILT = $(if $(wildcard .git),,$(wildcard $(CONSOLE)/index.html))
 console-if-possible: $(if $(CONSOLE_PREBUILT),,$(if $(shell command -v $(NPM)),console))
 	@test -e $(CONSOLE)/index.html || echo 'Continuing without the web console, which needs npm to build.' >&2
 
-web/node_modules/.package-lock.json tests/console/node_modules/.package-lock.json: %/node_modules/.package-lock.json: %/package-lock.json
+$(addsuffix /node_modules/.package-lock.json,web tests/console tests/load/peers): %/node_modules/.package-lock.json: %/package-lock.json
 	@echo '  NPM $*'
 	@cd $* && { $(NPM_CI) || $(NPM_CI); }
 	@touch $@

@@ -14,9 +14,8 @@ CHECK_FULL_STAGES += check-mixed-fleet
 
 .PHONY: check-upgrade check-upgrade-mongodb check-mixed-fleet
 
-# Without optimisation or debug information, because the build takes longer than the tests.
-# The tests of a release that cannot be built count as skipped.
-$(RELEASES_DIR)/%/evidenced:
+# $(call build-release,CFLAGS,LDFLAGS) builds release $*. The tests of a release that cannot be built count as skipped.
+define build-release
 	@if [ $* = 0.1.0 ] && $(PKG_CONFIG) --atleast-version=1 libmicrohttpd; then \
 	    echo 'skipped: release $* crashes with libmicrohttpd 1.0 or later'; \
 	elif ! git cat-file -e $(COMMIT_$*) 2>/dev/null; then \
@@ -24,9 +23,14 @@ $(RELEASES_DIR)/%/evidenced:
 	else \
 	    echo '  BUILD release $*' && mkdir -p $(@D)/tree && git archive $(COMMIT_$*) | tar -x -C $(@D)/tree && \
 	    MAKEFLAGS= $(MAKE_COMMAND) -C $(@D)/tree -j $(JOBS) BUILD=build PROFILE=release CCACHE= CC='$(CCACHE) $(CC)' \
-	        CFLAGS='-O0 -g0 -w' LDFLAGS='$(LDFLAGS_test)' build/release/evidenced >/dev/null && \
+	        CFLAGS='$1 -g0 -w' LDFLAGS='$2' build/release/evidenced >/dev/null && \
 	    mv $(@D)/tree/build/release/evidenced $@ && rm -r $(@D)/tree; \
 	fi
+endef
+
+# Without optimisation, because the build takes longer than the tests.
+$(RELEASES_DIR)/%/evidenced:
+	$(call build-release,-O0,$(LDFLAGS_test))
 
 # $(call upgrade-tests,FOLDER,WRAPPER). The stage counts as skipped unless the tests run and replace its totals.
 define upgrade-tests
