@@ -6,14 +6,18 @@ PORT ?=
 DEMO_NODE = command -v $(NODE) >/dev/null || \
     { echo "$(NODE) is missing, version 18 or later. Run: sh deploy/bootstrap" >&2; exit 1; }
 
+DEMO_FLAGS = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j $(JOBS)) PROFILE=test WERROR=
+
 CHECK_STAGES += check-demo@test
 
 .PHONY: demo demo-play run check-demo
 
-## make demo            three reviewers, broken connections, a daemon that is killed, and a recount; seconds
+## make demo            three reviewers, broken connections, a daemon that is killed, and a recount; VERBOSE=1 shows each step
 demo:
 	@$(DEMO_NODE)
-	@$(MAKE) --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j $(JOBS)) PROFILE=test WERROR= demo-play
+	@echo 'Building evidenced. The first build takes a few minutes.'
+	@$(MAKE) $(DEMO_FLAGS) programs $(if $(VERBOSE),,>/dev/null)
+	@$(MAKE) $(DEMO_FLAGS) demo-play
 
 # It takes a test build, whose daemon can be told to kill itself at a named place.
 demo-play: $(PROGRAMS)

@@ -14,7 +14,7 @@ import { Daemon, makeKeys, mintToken } from './daemon.mjs';
 import { lostDraft, twoTabs } from './drafts.mjs';
 import { claims, each, recount } from './recount.mjs';
 import { Review, note } from './review.mjs';
-import { Fault, bad, bold, counted, expect, fails, good, holds, line, say, step, table } from './tell.mjs';
+import { Fault, bad, bold, counted, expect, fails, good, holds, line, print, reveal, say, step, summarise, table } from './tell.mjs';
 
 const REVIEWERS = ['Ada', 'Ben', 'Chi'];
 const TABS = 4; // how many studies one reviewer has open at a time
@@ -437,13 +437,19 @@ async function play(binaries, directory) {
     const inCommits = daemon.kills;
     await typing(review, binaries, directory, daemon);
     tell(review, daemon, inCommits);
-    const agrees = await countAgain(review) && await wholeReview(second, binaries, directory);
-    if (agrees) await drawFlow(second, join(dirname(directory), 'prisma.svg'));
+    expect(await countAgain(review), 'The recount does not agree.');
+    summarise(`${counted(review.commands.length, 'command')} on ${counted(review.studies.length, 'study', 'studies')}, through ` +
+      `${counted(daemon.kills, 'kill')} of the daemon, dropped responses and competing tabs. What is stored equals what was acknowledged.`);
+    expect(await wholeReview(second, binaries, directory), 'The recount does not agree.');
+    summarise('A second review went from import through screening, extraction and reconciliation to completion, with more kills.');
+    const diagram = join(dirname(directory), 'prisma.svg');
+    await drawFlow(second, diagram);
+    summarise(`Its PRISMA 2020 diagram is in ${diagram}`);
     await daemon.stop();
-    const seconds = Math.round((Date.now() - begun) / 1000);
-    if (!agrees) throw new Fault('The recount does not agree.');
-    good(`Nothing lost, nothing doubled, nothing overwritten. ${seconds} s.`);
+    good(`Nothing lost, nothing doubled, nothing overwritten. ${Math.round((Date.now() - begun) / 1000)} s.`);
+    if (!process.env.VERBOSE) print('`make demo VERBOSE=1` shows each step. `make run` serves a sample project for your browser.');
   } catch (error) {
+    reveal();
     if (!(error instanceof Fault)) throw error;
     bad(error.message);
     line(`The daemon’s last log lines:\n${daemon.log.slice(-5).join('\n')}`);
@@ -462,6 +468,6 @@ if (directory === undefined) {
   process.exit(2);
 }
 rmSync(directory, { recursive: true, force: true });
-line(bold('evidenced: no reviewer’s work is lost, doubled or silently overwritten. See for yourself.'));
+print(bold('evidenced: three reviewers work while connections break and the daemon is killed.'));
 await play(binaries, directory);
 if (process.exitCode !== 1) rmSync(directory, { recursive: true, force: true });

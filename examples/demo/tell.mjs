@@ -1,4 +1,5 @@
 // What the demo says: steps, sentences, a table. Colours only on a terminal, and not when NO_COLOR is set.
+// Unless VERBOSE is set, only the summary is printed, and the story is held back for a failure.
 
 const coloured = process.stdout.isTTY && !process.env.NO_COLOR;
 const paint = (code) => (text) => (coloured ? `\x1b[${code}m${text}\x1b[0m` : text);
@@ -16,8 +17,22 @@ export function expect(condition, sentence) {
   if (!condition) throw new Fault(sentence);
 }
 
-export function line(text = '') {
+let heldBack = process.env.VERBOSE ? null : [];
+
+export function print(text) {
   process.stdout.write(text + '\n');
+}
+
+/** A line of the story. */
+export function line(text = '') {
+  if (heldBack === null) print(text);
+  else heldBack.push(text);
+}
+
+/** Prints the story so far, and the rest as it comes. */
+export function reveal() {
+  heldBack?.forEach(print);
+  heldBack = null;
 }
 
 function wrapped(text, indent, first) {
@@ -51,6 +66,11 @@ export function holds(text) {
   line(wrapped(text, 6, '   ok ').replace('ok', green('ok')));
 }
 
+/** A line of the summary, which stands in for the story. */
+export function summarise(text) {
+  if (heldBack !== null) print(wrapped(text, 6, '   ok ').replace('ok', green('ok')));
+}
+
 /** What was checked and does not hold. */
 export function fails(text) {
   line(wrapped(text, 6, '   NO ').replace('NO', red('NO')));
@@ -75,7 +95,7 @@ export function counted(number, one, many = `${one}s`) {
 }
 
 export function good(text) {
-  line(`\n${bold(green(text))}`);
+  print(`\n${bold(green(text))}`);
 }
 
 export function bad(text) {
