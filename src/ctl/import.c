@@ -111,7 +111,7 @@ const struct evd_ctl_verb evd_ctl_verb_import_list = {
     .operands = "",
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "List a project's imports and undos, newest first.",
+    .summary = "List a project's operations of every kind, newest first, with the counts and sources of imports.",
     .run = list,
 };
 

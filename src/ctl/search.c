@@ -32,7 +32,7 @@ const struct evd_ctl_verb evd_ctl_verb_search = {
     .most = 1,
     .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
-    .summary = "Find up to 100 studies by identifier, or by words of the title and authors.",
+    .summary = "Find up to 100 studies by identifier, or by words of the title, authors, keywords and abstract.",
     .example = "evidencectl search 'aspirin stroke'",
     .run = search,
 };
