@@ -3,6 +3,7 @@
 #include "evidenced/records/json.h"
 #include "evidenced/verify/verification.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 static const struct evd_verify_part *const parts[] = {
@@ -52,6 +53,23 @@ void evd_verify_page_done(struct evd_verification *verification, const struct ev
     if (!page->ends) return;
     verification->part++;
     verification->place.begun = false;
+}
+
+const struct evd_stage *evd_verify_recount_advance(struct evd_verification *verification,
+                                                   const struct evd_verify_page *page, uint64_t checksum_mask) {
+    assert(page->count <= 1);
+    const struct evd_verify_recount *next = page->extra;
+    if (next != NULL && next->counted_to != INT64_MAX) {
+        verification->recount = *next;
+        return NULL;
+    }
+    verification->recount = (struct evd_verify_recount){0};
+    const struct evd_stage *stage = page->count == 0 ? NULL : page->records[0];
+    if (stage != NULL)
+        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_TEXT, .text = stage->name}, 1,
+                        stage->base.id);
+    evd_verify_page_done(verification, page);
+    return next != NULL && (next->remainder & checksum_mask) != 0 ? stage : NULL;
 }
 
 /* Findings. */

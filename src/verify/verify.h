@@ -88,6 +88,14 @@ void evd_verify_pass(struct evd_verification *verification, const struct evd_val
 /** The page was judged to its end: on to the next, or to the next part. */
 void evd_verify_page_done(struct evd_verification *verification, const struct evd_verify_page *page);
 
+/**
+ * Advance the recount of the page's one stage to the state in page->extra; NULL there skips the stage.
+ *
+ * Returns the stage if its recount has ended with a remainder in the bits of `checksum_mask`, and otherwise NULL.
+ */
+const struct evd_stage *evd_verify_recount_advance(struct evd_verification *verification,
+                                                   const struct evd_verify_page *page, uint64_t checksum_mask);
+
 /** Note one thing that does not fit. Texts of this room or made of ids and numbers; `in` names the record's kind. */
 void evd_verify_note(struct evd_call *call, enum evd_integrity_check check, evd_collection in, evd_uuid id,
                      struct evd_text expected, struct evd_text found);

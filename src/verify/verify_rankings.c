@@ -43,23 +43,10 @@ static void rankings_read(struct evd_call *call, struct evd_verification *verifi
 }
 
 static void rankings_judge(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_verify_page *page = call->state;
-    const struct evd_verify_recount *next = page->extra;
-    if (next != NULL && next->counted_to != INT64_MAX) {
-        verification->recount = *next;
-        return;
-    }
-    verification->recount = (struct evd_verify_recount){0};
-    if (page->count > 0) {
-        const struct evd_stage *stage = page->records[0];
-        if (next != NULL && (next->remainder & INT64_MAX) != 0)
-            evd_verify_note(call, EVD_CHECK_STATISTICS, EVD_IN_RANKING, stage->base.id,
-                            EVD_TEXT("the labels of the studies"),
-                            EVD_TEXT("other labels: publish the stage's settings again"));
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_TEXT, .text = stage->name}, 1,
-                        stage->base.id);
-    }
-    evd_verify_page_done(verification, page);
+    const struct evd_stage *stage = evd_verify_recount_advance(verification, call->state, INT64_MAX);
+    if (stage == NULL) return;
+    evd_verify_note(call, EVD_CHECK_STATISTICS, EVD_IN_RANKING, stage->base.id, EVD_TEXT("the labels of the studies"),
+                    EVD_TEXT("other labels: publish the stage's settings again"));
 }
 
 const struct evd_verify_part evd_verify_rankings = {rankings_read, rankings_judge};
