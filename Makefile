@@ -43,8 +43,9 @@ CFLAGS_tsan     = -O1 -DEVD_TEST=1 -fsanitize=thread -fno-omit-frame-pointer
 CFLAGS_coverage = -O0 -DEVD_TEST=1 --coverage
 CFLAGS_fuzz     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined,fuzzer-no-link -fno-omit-frame-pointer
 LDFLAGS_BASE    = -pie -Wl,-z,relro,-z,now -rdynamic
-LDFLAGS_asan     = -fsanitize=address,undefined
-LDFLAGS_tsan     = -fsanitize=thread
+LDFLAGS_test    := $(if $(shell command -v mold),-fuse-ld=mold)
+LDFLAGS_asan     = $(LDFLAGS_test) -fsanitize=address,undefined
+LDFLAGS_tsan     = $(LDFLAGS_test) -fsanitize=thread
 LDFLAGS_coverage = --coverage
 LDFLAGS_fuzz     = -fsanitize=address,undefined
 ifeq ($(PROFILE),fuzz)
@@ -57,7 +58,6 @@ endif
 ifeq ($(filter ccache,$(CC)),)
 CCACHE := $(shell command -v ccache)
 endif
-LDFLAGS_test := $(if $(shell command -v mold),-fuse-ld=mold)
 ifeq ($(filter $(PROFILE),release test asan tsan coverage fuzz),)
 $(error PROFILE is one of: release test asan tsan coverage fuzz)
 endif

@@ -4,6 +4,9 @@
 
 JOBS ?= $(shell nproc)
 
+# A killed test would leave libmongoc's counters in /dev/shm, and the next process with its number would print a warning.
+check check-fast check-full: export MONGOC_DISABLE_SHM = 1
+
 # The tests of commands on one thread. Under the sanitizers they run on the simulated store, which is there at once; that
 # a command and RocksDB get on is seen by the programs' tests.
 THREADED   := $(shell grep -lE 'pthread_create|house_open[a-z_]*.[^,]*, [1-9W]' tests/command/*.c)

@@ -26,7 +26,7 @@ define tidy
 @mkdir -p $(@D)
 @echo '  TIDY $<'
 @$(CC) $(LINT_FLAGS) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
-@clang-tidy --quiet --checks='$1' --header-filter='$(LINT_HEADERS)' $< -- -Wall -Wextra $(LINT_FLAGS) \
+@clang-tidy --quiet --checks='$1' --header-filter='$(LINT_HEADERS)' $< -- -Wall -Wextra -Wreserved-identifier $(LINT_FLAGS) \
     >$(@:.ok=.log) 2>&1 || { cat $(@:.ok=.log); exit 1; }
 @touch $@
 endef

@@ -80,6 +80,7 @@ END_TEST
 
 START_TEST(a_killed_one_leaves_no_shared_memory) {
     char path[64];
+    ck_assert_int_eq(unsetenv("MONGOC_DISABLE_SHM"), 0);
     evd_daemon_process_init(&process);
     evd_daemon_process_start(&process);
     (void)snprintf(path, sizeof path, "/dev/shm/mongoc-%ld", (long)process.pid);

@@ -60,7 +60,11 @@ export function schemaNamed(ref: string): Schema {
   return document.components.schemas[ref.split('/').pop()!]!;
 }
 
-const ajv = new Ajv2020({ strict: true, allowUnionTypes: true, allErrors: true, validateFormats: true });
+// Each test process compiles the validators again and uses them a few times. lint-api checks the schemas themselves.
+const ajv = new Ajv2020({
+  strict: true, allowUnionTypes: true, allErrors: true, validateFormats: true,
+  validateSchema: false, meta: false, inlineRefs: false, code: { optimize: false },
+});
 formats.default(ajv);
 ajv.addKeyword({ keyword: 'x-max-bytes', type: 'string', validate: (most: number, text: string) => Buffer.byteLength(text) <= most });
 for (const [name, schema] of Object.entries(document.components.schemas)) ajv.addSchema(closed(schema) as Schema, `/schemas/${name}`);
