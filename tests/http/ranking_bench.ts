@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import type { Caller, Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
@@ -111,6 +112,9 @@ async function scale(size: number): Promise<void> {
   await Promise.all([random.next(reviewer), priority.next(reviewer)]); // begins to fill the pools
   await timed(labels, i => body(priority.decide(reviewer, review.studies[i]!, i % 20 ? 'exclude' : 'include')));
   assert.equal((await ranked(priority)).state, 'trained');
+  // The import's indexing would slow whichever side came first.
+  for (const query of ['search?q=none', 'studies?sort=title&limit=1'])
+    while ((await body(review.admin.get(`${review.path}/${query}`))).indexing) await setTimeout(1000);
 
   const training = (): Promise<number[]> => Promise.all(['sum', 'count'].map(part => metric(daemon, `evidenced_ranking_training_seconds_${part}`)));
   const before = await training(), next = await nextTime(priority, reviewer, includes, samples), after = await training();
