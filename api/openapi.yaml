@@ -41790,7 +41790,7 @@ components:
       type: string
       description: "`off`: random order. `starting`: not ranked yet. `similarity`: ordered by the project's name and criteria,
         until both labels exist. `trained`: ordered by the model. `overBudget`: the model does not fit the server's
-        memory budget, so new studies come in random order; the test still holds."
+        memory budget, so new studies come in random order and count as `notDrawn`."
       enum:
         - off
         - starting

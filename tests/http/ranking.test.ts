@@ -194,9 +194,10 @@ test('the order is a setting, and past the memory budget it is random and says s
   await screenNext(screening, ada, () => true);
   assert.deepEqual([(await ranked(screening)).state, (await ranked(screening)).methods], ['off', null]);
   await body(admin.finish(`${screening.path}/settings`, { body: { baseVersion: 1, order: 'priority' } }));
+  await ranked(screening);
   await screenNext(screening, ada, () => false);
-  const { state, labels, notDrawn } = await ranked(screening);
-  assert.deepEqual([state, labels, notDrawn], ['overBudget', 2, 1]);
+  const { state, labels, notDrawn, methods } = await ranked(screening);
+  assert.deepEqual([state, labels, notDrawn, methods], ['overBudget', 2, 2, null]);
   await until('the metric', async () => (await (await fetch(`${small.admin}/metrics`)).text()).includes('evidenced_ranking_stages{state="over_budget"} 1\n'));
 
   const unused = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });

@@ -17,6 +17,7 @@ struct next {
     const struct evd_workflow *workflow;
     const struct evd_stage_rules *rules;
     struct evd_workload workload;
+    struct evd_ranked_walk *ranked;
     struct evd_pool_cursor cursor;
     size_t spent;
     struct evd_uuids incomplete; /* the studies with such a session of the caller */
@@ -103,9 +104,10 @@ static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state
 }
 
 /* Leaves half of the budget to the random walk, which also finds the reason when there is no study. */
-static void search_ranked(struct evd_call *call, struct next *state, struct evd_ranked_walk *walk) {
+static void search_ranked(struct evd_call *call, struct next *state) {
     const struct evd_pool_entry *entry;
-    while (state->found == NULL && state->spent < BUDGET / 2 && (entry = evd_ranked_walk_next(call, walk)) != NULL)
+    while (state->found == NULL && state->spent < BUDGET / 2 &&
+           (entry = evd_ranked_walk_next(call, state->ranked)) != NULL)
         (void)try_entry(call, state, entry);
 }
 
@@ -212,14 +214,14 @@ static void next_read(struct evd_call *call) {
     state->workflow = evd_workflow_read(call);
     state->rules = evd_workflow_stage(state->workflow, call->ids.stage);
     if (state->rules == NULL) return;
-    struct evd_ranked_walk *ranked = evd_ranked_walk_new(call, state->rules);
+    state->ranked = evd_ranked_walk_new(call, state->rules);
     state->workload = evd_workload_read(call, call->caller, state->rules);
     state->cursor = first_cursor(call, state);
     state->reason = closed_reason(call, state);
     resume_claim(call, state);
     if (state->found != NULL || state->reason != EVD_NONE_OF_empty_reason) return;
     state->needs_fill = evd_pool_needs_fill(call, state->workflow, state->rules);
-    search_ranked(call, state, ranked);
+    search_ranked(call, state);
     if (state->found != NULL) return;
     state->reason = search(call, state) ? (enum evd_empty_reason)state->cursor.reason.value : EVD_EMPTY_SEARCHING;
     const struct evd_next_request *request = call->request;
@@ -258,7 +260,7 @@ static void next_derive(struct evd_call *call) {
     if (state->found != NULL) {
         receipt.study = state->found->study->base.id;
         receipt.claim = evd_claim_take(call, state->slot, state->found->study, request->page, request->is_ahead);
-        evd_claim_mark_drawn(call, state->slot, state->found->study);
+        evd_claim_mark_drawn(call, state->ranked, state->slot, state->found->study);
         evd_study_update_write(call, state->found);
     } else {
         receipt.reason = evd_name_of(state->reason);

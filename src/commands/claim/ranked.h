@@ -12,7 +12,8 @@ struct evd_ranked_walk *evd_ranked_walk_new(struct evd_call *call, const struct 
 /** The pool entry of the next candidate; NULL at the end, or for a NULL walk. Reads. */
 const struct evd_pool_entry *evd_ranked_walk_next(struct evd_call *call, struct evd_ranked_walk *walk);
 
-/** In a priority stage, marks a screening claim that this call took, so that its vote enters the stopping test. */
-void evd_claim_mark_drawn(struct evd_call *call, struct evd_slot slot, struct evd_study *study);
+/** Marks a screening claim that this call took while a ranking existed, so that its vote enters the stopping test. */
+void evd_claim_mark_drawn(struct evd_call *call, const struct evd_ranked_walk *walk, struct evd_slot slot,
+                          struct evd_study *study);
 
 #endif

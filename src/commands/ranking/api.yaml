@@ -27,7 +27,7 @@ operations:
 
 enums:
   screening_order: "`random`, or `priority`: the likely inclusions first."
-  ranking_state: "`off`: random order. `starting`: not ranked yet. `similarity`: ordered by the project's name and criteria, until both labels exist. `trained`: ordered by the model. `overBudget`: the model does not fit the server's memory budget, so new studies come in random order; the test still holds."
+  ranking_state: "`off`: random order. `starting`: not ranked yet. `similarity`: ordered by the project's name and criteria, until both labels exist. `trained`: ordered by the model. `overBudget`: the model does not fit the server's memory budget, so new studies come in random order and count as `notDrawn`."
 
 members:
   drawnAt: The stamp of the study's first vote, if Next chose the study in a priority stage. Only such studies enter the tails of the stopping test.

@@ -112,7 +112,8 @@ static void update_derive(struct evd_call *call) {
     EVD_PUT_RECORD(call, ranking, &ranking);
     if (update->candidates == NULL) return;
     struct evd_ranking_head head = {.base = stored->head == NULL ? fresh : stored->head->base,
-                                    .candidates = *update->candidates};
+                                    .candidates = *update->candidates,
+                                    .is_unranked = ranking.state.value == EVD_RANKING_OVER_BUDGET};
     EVD_PUT_RECORD(call, ranking_head, &head);
 }
 

@@ -14,7 +14,7 @@ const STATES: Record<Schemas['RankingState'], string> = {
   similarity: 'Until one study is included and one excluded, the order follows the project’s name and criteria.',
   trained: 'The order is learned from the votes so far.',
   overBudget:
-    'The server has too little memory to rank these studies, so they come in random order. The test still holds. Ask the person who runs the server to allow more.',
+    'The server has too little memory to rank these studies, so they come in random order. These votes do not count towards stopping. Ask the person who runs the server to allow more.',
 };
 
 export function StoppingPage({ stage }: { stage: Schemas['StageView'] }) {
