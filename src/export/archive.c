@@ -19,6 +19,7 @@ struct evd_export_archive {
     struct evd_export_part *parts;
     struct evd_archive_file *files; /* parallel to `parts` */
     size_t count, begun;
+    struct evd_text withheld; /* the header of a file that is left out unless it gets a row */
     struct evd_sha256_running digest;
     struct evd_archive_manifest manifest;
 };
@@ -124,6 +125,7 @@ static const struct data_set project_sets[] = {
     {"exclusion-quotes.csv", &evd_source_exclusion_quotes, "versioned", SINCE_FORMAT_2},
     {"outcomes.csv", &evd_source_outcomes, "versioned", 0},
     {"screening.csv", &evd_source_screening, "versioned", 0},
+    {"links.csv", &evd_source_links, "versioned", SINCE_FORMAT_2},
     {"references.csv", &evd_source_references, "currentOnly", 0},
     {"sources.csv", &evd_source_import_sources, "currentOnly", SINCE_FORMAT_2},
     {"retrieval.csv", &evd_source_retrieval, "currentOnly", SINCE_FORMAT_2},
@@ -200,26 +202,56 @@ struct evd_zip *evd_archive_zip(const struct evd_export_stream *stream) {
     return stream->archive->zip;
 }
 
+static bool needs_a_row(const struct evd_export_part *part) {
+    return part->source == &evd_source_links;
+}
+
+static void add_page(struct evd_export_stream *stream, struct evd_text page) {
+    struct evd_export_archive *archive = stream->archive;
+    struct evd_archive_file *file = &archive->files[archive->begun - 1];
+    evd_zip_add(archive->zip, page);
+    evd_sha256_add(&archive->digest, page.bytes, page.size_bytes);
+    file->size_bytes += (int64_t)page.size_bytes;
+    file->records = stream->part.records;
+    file->gold = stream->part.gold;
+}
+
+static void drop_file(struct evd_export_archive *archive) {
+    size_t at = --archive->begun, later = --archive->count - at;
+    memmove(&archive->parts[at], &archive->parts[at + 1], later * sizeof *archive->parts);
+    memmove(&archive->files[at], &archive->files[at + 1], later * sizeof *archive->files);
+}
+
+static void continue_file(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page,
+                          bool has_more) {
+    struct evd_export_archive *archive = stream->archive;
+    struct evd_archive_file *file = &archive->files[archive->begun - 1];
+    if (needs_a_row(&stream->part) && stream->part.records == 0) {
+        if (page.size_bytes > 0) archive->withheld = evd_text_copy(&stream->part_arena, page);
+        if (!has_more) drop_file(archive);
+        return;
+    }
+    if (needs_a_row(&stream->part) && file->records == 0) {
+        evd_zip_begin(archive->zip, file->name.bytes);
+        if (archive->withheld.size_bytes > 0) add_page(stream, archive->withheld);
+    }
+    add_page(stream, page);
+    if (!has_more) file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
+}
+
 void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page, bool has_more) {
     struct evd_export_archive *archive = stream->archive;
-    if (archive->begun > 0) {
-        struct evd_archive_file *file = &archive->files[archive->begun - 1];
-        evd_zip_add(archive->zip, page);
-        evd_sha256_add(&archive->digest, page.bytes, page.size_bytes);
-        file->size_bytes += (int64_t)page.size_bytes;
-        file->records = stream->part.records;
-        file->gold = stream->part.gold;
-        if (!has_more) file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
-    }
+    if (archive->begun > 0) continue_file(call, stream, page, has_more);
     call->stream.more = has_more || archive->begun < archive->count;
     if (!call->stream.more) {
         evd_zip_finish(archive->zip);
     } else if (!has_more) {
         evd_arena_reset(&stream->part_arena);
         evd_sha256_begin(&archive->digest);
-        if (archive->parts[archive->begun].source != &evd_source_files)
+        stream->part = archive->parts[archive->begun];
+        if (stream->part.source != &evd_source_files && !needs_a_row(&stream->part))
             evd_zip_begin(archive->zip, archive->files[archive->begun].name.bytes);
-        stream->part = archive->parts[archive->begun++];
+        archive->begun++;
     }
     call->receipt = evd_zip_take(archive->zip, evd_call_arena(call));
 }

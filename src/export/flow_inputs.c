@@ -1,4 +1,4 @@
-/* The files of review.zip with what the PRISMA flow counts beside studies and votes. They show the present. */
+/* The files of review.zip with what the PRISMA flow counts beside studies and votes. Only links have a history. */
 #include "evidenced/workflow/flow_report.h"
 #include "export/studies.h"
 
@@ -131,3 +131,20 @@ static size_t retrieval_row(struct evd_study_export_page *page, const struct evd
 }
 
 EVD_STUDY_SOURCE(retrieval, .lists_removed = true, .header = retrieval_header, .rows = retrieval_row);
+
+/* links.csv */
+
+static void links_header(struct evd_study_export_page *page) {
+    evd_export_study_header(&page->writer, page->part);
+    evd_sheet_header(&page->writer, "mainReportId");
+}
+
+static size_t links_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    if (evd_uuid_is_nil(entry->main_report)) return 0;
+    evd_export_study_cells(&page->writer, page->part, entry->study);
+    evd_sheet_id(&page->writer, entry->main_report);
+    evd_sheet_end_row(&page->writer);
+    return 1;
+}
+
+EVD_STUDY_SOURCE(links, .header = links_header, .rows = links_row);

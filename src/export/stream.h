@@ -61,7 +61,7 @@ extern const struct evd_export_source evd_source_answers, evd_source_answers_lon
     evd_source_studies, evd_source_decisions, evd_source_outcomes, evd_source_screening, evd_source_archive;
 
 extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval,
-    evd_source_adjudications, evd_source_quotes, evd_source_exclusion_quotes;
+    evd_source_links, evd_source_adjudications, evd_source_quotes, evd_source_exclusion_quotes;
 
 /* For review.zip only. It adds its own entries to the archive, the last of which is its table. */
 #define EVD_EXPORT_FILES_TABLE "files.csv"

@@ -1,5 +1,6 @@
 #include "export/studies.h"
 
+#include "evidenced/domain/link.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/formats/reference_write.h"
 #include "evidenced/formats/spreadsheet.h"
@@ -23,6 +24,7 @@ void evd_study_table_read(struct evd_call *call, const struct evd_export_stream 
         struct evd_study_entry *entry = &page->entries[page->count];
         entry->study = batch.items[page->count];
         entry->removal = removal_at_cut(call, entry->study);
+        entry->main_report = evd_link_main_at(entry->study, call->cut.stamp);
         bool was_undone = !evd_study_exists(entry->study) && entry->study->removed->at <= cut_ms;
         entry->is_exported = !was_undone && (entry->removal == NULL || table->lists_removed);
     }

@@ -7,6 +7,7 @@
 struct evd_study_entry {
     const struct evd_study *study;
     const struct evd_study_removal *removal; /* at the cut */
+    evd_uuid main_report;                    /* at the cut; nil unless it is linked */
     bool is_exported;
     struct evd_study_screening *screenings; /* by profile */
 };

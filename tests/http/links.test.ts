@@ -1,6 +1,7 @@
 // Several reports of one study, review updates, and the flow at an earlier time.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { archive } from './support/archive.js';
 import { newKey, type Schemas } from './support/caller.js';
 import { Chain } from './support/chain.js';
 import { Daemon } from './support/daemon.js';
@@ -74,6 +75,17 @@ test('linked reports are screened separately, and extracted and counted as one s
   assert.equal((await chain.next(ben)).study, followUp);
   await flows.replay();
   await verified(review);
+});
+
+test('review.zip lists the links of its time, and has no such file without them', async () => {
+  const review = await Review.create(daemon), { admin, path } = review;
+  await review.addStudies(Array.from({ length: 100 }, (_, n) => ({ title: `Report ${n}` })));
+  await review.addStudies([{ title: 'On a later page' }]);
+  const main = review.studies[0]!, report = review.studies.at(-1)!;
+  const { stamp } = await body(admin.post(`${path}/studies/${report}/link`, { mainReportId: main }));
+  await body(admin.post(`${path}/studies/${report}/unlink`, { mainReportId: main }));
+  assert.deepEqual((await archive(review, '--as-of', `${stamp}`)).cells('links.csv', 'study/id', 'mainReportId'), [`${report}|${main}`]);
+  assert.equal((await archive(review)).versioned['links.csv'], undefined);
 });
 
 test('an update counts the new searches and carries the previous studies, and asOf repeats every earlier flow', async () => {

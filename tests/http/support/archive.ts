@@ -27,7 +27,7 @@ export async function archive(review: Review, ...flags: string[]) {
       if (file.class === 'versioned') versioned[file.name] = bytes.toString();
     }
     const cells = (name: string, ...columns: string[]) => tables.get(name)!.map(row => columns.map(column => row[column]).join('|')).sort();
-    const targets = { 'study/id': cells('studies.csv', 'study/id'), mergedInto: cells('studies.csv', 'study/id'),
+    const targets = { 'study/id': cells('studies.csv', 'study/id'), mergedInto: cells('studies.csv', 'study/id'), mainReportId: cells('studies.csv', 'study/id'),
       'reviewer/id': cells('people.csv', 'reviewer/id'), adjudicationId: cells('decisions.csv', 'decisionId'),
       'profile/id': manifest.profiles.map(({ id }: { id: string }) => id) };
     for (const [name, rows] of tables)
