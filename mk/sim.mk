@@ -73,17 +73,20 @@ CHECK_STAGES      += check-sim-chain
 CHECK_FULL_STAGES += check-sim-chain-more check-sim-chain-embedded check-sim-chain-mongodb@test
 .PHONY: check-sim-chain check-sim-chain-more check-sim-chain-embedded check-sim-chain-mongodb
 
+# All seeds are one test.
+LONG_CHAIN = EVIDENCED_TEST_TIMEOUT=1200 $(RUN) $(CHAIN)
+
 check-sim-chain: $(CHAIN)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(CHAIN)
 
 check-sim-chain-more: $(CHAIN)
-	@EVIDENCED_TEST_STORE=simulated CHAIN_SEEDS=60 $(RUN) $(CHAIN)
+	@EVIDENCED_TEST_STORE=simulated CHAIN_SEEDS=60 $(LONG_CHAIN)
 
 check-sim-chain-embedded: $(CHAIN)
-	@$(RUN) $(CHAIN)
+	@$(LONG_CHAIN)
 
 check-sim-chain-mongodb: $(CHAIN) mongodb-tool
-	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(RUN) $(CHAIN)
+	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(LONG_CHAIN)
 
 check-sim-mutations: $(SIM) $(CHAIN)
 	@COMPILE='$(CC) -D_GNU_SOURCE -Iinclude -Isrc -include evidenced/base/banned.h' LINK='$(CC) $(ALL_LDFLAGS)' \

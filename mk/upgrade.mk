@@ -10,9 +10,9 @@ RELEASES_DIR ?= $(BUILD)/released
 UPGRADE_FROM ?= $(RELEASES)
 
 CHECK_STAGES      += check-upgrade check-upgrade-mongodb
-CHECK_FULL_STAGES += check-mixed-fleet
+CHECK_FULL_STAGES += check-mixed-fleet check-sim-chain-upgrade@test
 
-.PHONY: check-upgrade check-upgrade-mongodb check-mixed-fleet
+.PHONY: check-upgrade check-upgrade-mongodb check-mixed-fleet check-sim-chain-upgrade
 
 # $(call build-release,CFLAGS,LDFLAGS) builds release $*. The tests of a release that cannot be built count as skipped.
 define build-release
@@ -53,3 +53,8 @@ check-upgrade-mongodb: mongodb-tool
 ## make check-mixed-fleet   run beside each release on one MongoDB (PROFILE=test)
 check-mixed-fleet: mongodb-tool
 	$(call upgrade-tests,upgrade/fleet,$(ON_MONGODB))
+
+## make check-sim-chain-upgrade   the chain simulator, with its first steps taken by release 0.2.0 (PROFILE=test)
+check-sim-chain-upgrade: $(RELEASES_DIR)/0.2.0/evidenced $(CHAIN)
+	@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)
+	@if [ -x $< ]; then CHAIN_RELEASE=$(abspath $(<D)) $(LONG_CHAIN); fi

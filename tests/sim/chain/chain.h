@@ -12,15 +12,19 @@
 #include "evidenced/domain/screening.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/job.h"
 
 enum { ABSTRACTS, FULL_TEXT, EXTRACTION, STAGES, PROFILES = EXTRACTION };
 enum { MAX_STUDIES = 8, MAX_VERSIONS = 32, MAX_CITATIONS = 32 };
+enum { TURNS = 5 }; /* some checks take turns, to keep a step cheap */
 
 /* People. The administrator reviews too in a team of one or two. The observer is an administrator who only reads. */
 enum { ADMIN, RECONCILER, REVIEWERS = 3, MEMBERS, OBSERVER = MEMBERS };
 
 /* Bit i stands for chain.studies[i]. */
 typedef unsigned study_set;
+
+enum { REPORT, SUPPLEMENT, FILE_KINDS };
 
 enum treatment { KEEP, NEEDS_UPDATING, NOT_COUNTED, TREATMENTS };
 
@@ -39,13 +43,17 @@ struct chain_stage {
     study_set stayed, counted; /* in the stage ever since its completion; in it after the last step */
     unsigned notices;          /* about arrivals */
     bool was_notified;         /* since its completion */
+    bool has_priority_order;
+    study_set had_vote;   /* at any time */
+    study_set closed_for; /* imported when screening was closed; none while it is open */
 };
 
 /* An export that a paper could cite. */
 struct citation {
     const struct evd_command *command;
     const char *parameter, *value; /* NULL: none */
-    evd_stamp cut;
+    bool is_of_release;            /* 0.2.0 exported it */
+    char as_of[32];
     struct streamed file;
 };
 
@@ -68,6 +76,13 @@ struct chain {
     evd_uuid queries[MAX_STUDIES];       /* open */
     study_set was_split;                 /* such a primary's gold may describe two papers, and is then not exported */
     study_set has_old_option, has_accepted_query, has_newer_resolution; /* each since its gold was published */
+    study_set linked, was_linked;                                       /* to a main report; at any time */
+    unsigned main_report[MAX_STUDIES];                                  /* of a linked one */
+    study_set files[FILE_KINDS];                                        /* at most one of each kind */
+    evd_uuid file_ids[FILE_KINDS][MAX_STUDIES];
+    study_set fetched;       /* its report was attached, and nobody has set a status since */
+    char data[256];          /* has the embedded `store` that is to be moved to MongoDB; or empty */
+    struct release *release; /* gets the requests instead of the house; or NULL */
     struct citation citations[MAX_CITATIONS];
     unsigned citation_count;
 };
@@ -80,6 +95,10 @@ static inline bool chain_reviews(const struct chain *chain, unsigned who) {
 /* The votes that `majority` needs. */
 static inline unsigned chain_panel(const struct chain *chain) {
     return chain->team == REVIEWERS ? 3 : 2;
+}
+
+static inline unsigned chain_main_report(const struct chain *chain, unsigned study) {
+    return (chain->linked >> study & 1) != 0 ? chain->main_report[study] : study;
 }
 
 #define CHAIN_EXPECT(chain, condition, format, ...)                                                                    \
@@ -115,9 +134,35 @@ unsigned chain_study_index(struct chain *chain, const char *id);
 
 const struct evd_study *chain_study(struct chain *chain, unsigned study);
 
+/** The study and those that were merged into it. */
+study_set chain_family(struct chain *chain, unsigned study);
+
 /** The session that counts as this person's on the study, and its draft if that has content. Or NULL. */
 const struct evd_form_session *chain_session(struct chain *chain, const struct evd_study *study, unsigned who);
 const struct evd_session_draft *chain_draft(struct chain *chain, const struct evd_form_session *session);
+
+/* Release 0.2.0 as a daemon of its own. The house meanwhile holds a copy of its store, from which steps read. */
+
+/** Starts the `evidenced` of this directory on an empty store. */
+void release_start(struct chain *chain, const char *directory);
+
+/** Send it over HTTP, and wait for the operation that it begins. Takes `asked`. */
+struct reply release_ask(struct chain *chain, struct asked *asked);
+
+/** Downloads the export into the citation. Takes `asked`. */
+void release_cite(struct chain *chain, struct asked *asked, struct citation *citation);
+
+/** Renews the copy if the release has written since. Does nothing without a release. */
+void release_copy(struct chain *chain);
+
+/** Stops the release, and continues in the house on its data directory. */
+void release_upgrade(struct chain *chain);
+
+/** Continue on the embedded store in this directory, which is first restored from `backup` unless that is NULL. */
+void chain_open_embedded(struct chain *chain, const char *directory, const char *backup);
+
+/** Run a job of the project until it has nothing left to do. */
+void chain_run_job(struct chain *chain, const struct evd_job *job);
 
 /* The oracle. It starts from stored votes, sessions, claims and marks, and calls none of the product's rules. */
 
@@ -125,7 +170,8 @@ enum result { UNTOUCHED, PENDING, CONFLICT, INCLUDED, EXCLUDED, RESULTS };
 
 struct expected_stage {
     study_set counted, open; /* the position is open or notOpened; it is open */
-    study_set below_target;  /* whatever the position, as is the rest */
+    study_set set_aside;
+    study_set below_target; /* whatever the position, as is the rest */
     study_set has_slot, begun, done;
     study_set results[RESULTS];
     study_set worked_on[MEMBERS], claimed[MEMBERS];
@@ -133,7 +179,9 @@ struct expected_stage {
 
 struct expected {
     study_set present, merged, removed, not_retrieved, voted, started, ready;
-    study_set in_form; /* counted in any stage of the form */
+    study_set included;            /* at full text, whether linked or not */
+    study_set in_form;             /* counted in any stage of the form */
+    study_set automated[PROFILES]; /* set aside in every stage of the profile */
     study_set gold, retracted, outdated, queried, open_query, open_task, blocking_task;
     study_set unfinished[MEMBERS], incomplete[MEMBERS], drafted[MEMBERS], completed[MEMBERS];
     study_set discounted[MEMBERS]; /* completed, but it no longer counts */
@@ -152,13 +200,18 @@ static inline study_set by_anybody(const study_set sets[static MEMBERS]) {
 
 /** Compare every reader with the oracle. The exports and the flow are one part of that. */
 void chain_check_readers(struct chain *chain);
+void chain_check_files(struct chain *chain, const struct expected *expected);
 void chain_check_reports(struct chain *chain, const struct expected *expected);
+
+/** Keep track of the studies that enter a completed stage, and return those that just did. */
+study_set chain_note_arrivals(struct chain_stage *stage, study_set counted);
 
 /** Repeat a cited export, which must give the same bytes. */
 void chain_check_citation(struct chain *chain, const struct citation *citation);
 
 void expect_set(struct chain *chain, const char *reader, study_set found, study_set expected);
 void expect_count(struct chain *chain, const json_t *object, const char *member, study_set expected);
+void expect_optional_count(struct chain *chain, const json_t *object, const char *member, study_set expected);
 
 static inline const char *string_in(const json_t *object, const char *member) {
     return json_string_value(json_object_get(object, member));

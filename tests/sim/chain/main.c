@@ -1,16 +1,22 @@
-/* Runs the chain scenario. CHAIN_SEED=N runs one seed and prints its steps; CHAIN_SEEDS=N runs the first N. */
+/*
+ * Runs the chain scenario. CHAIN_SEED=N runs one seed and prints its steps; CHAIN_SEEDS=N runs the first N.
+ * With CHAIN_RELEASE=DIRECTORY, the build of 0.2.0 there takes the first steps of each.
+ */
 #include "steps.h"
+
+#include "../../support/store_fixture.h"
 
 #include <stdlib.h>
 
-enum { SEEDS = 6, STEPS = 150, SETTLING_ROUNDS = 60 };
+enum { SEEDS = 6, MANY_SEEDS = 30, STEPS = 150, UPGRADE_STEP = 80, MOVE_STEP = 100, SETTLING_ROUNDS = 60 };
 
 static const struct action {
     const char *name;
     bool (*run)(struct chain *chain, struct target at);
     unsigned weight, first_stage, last_stage;
+    bool is_released;
 } actions[] = {
-#define STEP(name, weight, first, last) {#name, step_##name, weight, first, last},
+#define STEP(name, weight, first, last, is_released) {#name, step_##name, weight, first, last, is_released},
 #include "steps.def"
 #undef STEP
 };
@@ -27,15 +33,29 @@ static const struct action *draw_action(struct chain *chain) {
     return action;
 }
 
+/* The readers of 0.2.0 have known faults, so they are not checked. */
 static void end_step(struct chain *chain) {
-    chain_check_readers(chain);
+    if (chain->release == NULL) {
+        chain_check_readers(chain);
+    } else {
+        const struct expected expected = chain_expected(chain);
+        for (unsigned at = 0; at < STAGES; at++)
+            (void)chain_note_arrivals(&chain->stages[at], expected.stages[at].counted);
+    }
     chain->step++;
+}
+
+static void interrupt(struct chain *chain, const char *name, void (*run)(struct chain *chain)) {
+    chain->action = name;
+    run(chain);
+    end_step(chain);
 }
 
 /* Draws actions until one succeeds, and returns its index. */
 static size_t take_step(struct chain *chain) {
     for (;;) {
         const struct action *action = draw_action(chain);
+        if (chain->release != NULL && !action->is_released) continue;
         struct target at = {.stage = action->first_stage + below(chain, action->last_stage - action->first_stage + 1)};
         at.study = below(chain, chain->study_count);
         at.who = chain->first_reviewer + below(chain, chain->team);
@@ -99,10 +119,14 @@ static void settle_and_complete(struct chain *chain, unsigned stage) {
     end_step(chain);
 }
 
-static void open_chain(struct chain *chain, unsigned seed) {
+static void open_chain(struct chain *chain, unsigned seed, const char *release) {
     *chain = (struct chain){.seed = seed, .random = seed, .action = "setting up"};
     evd_arena_init(&chain->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     house_open(&chain->house, 0);
+    if (release != NULL)
+        release_start(chain, release);
+    else if (evd_store_fixture_is_mongo() && seed % 2 == 1)
+        chain_begin_embedded(chain);
     chain_set_up(chain);
     end_step(chain);
 }
@@ -135,24 +159,50 @@ static void complete_and_close(struct chain *chain) {
 
 static void run_seed(unsigned seed, unsigned succeeded[ACTIONS]) {
     struct chain chain;
-    open_chain(&chain, seed);
-    while (chain.step <= STEPS)
+    open_chain(&chain, seed, getenv("CHAIN_RELEASE"));
+    while (chain.step <= STEPS) {
+        if (chain.step == UPGRADE_STEP && chain.release != NULL) interrupt(&chain, "the upgrade", release_upgrade);
+        if (chain.step == MOVE_STEP && evd_store_fixture_is_mongo() && chain.data[0] != '\0')
+            interrupt(&chain, "the move", chain_move_to_mongodb);
         succeeded[take_step(&chain)]++;
+    }
     complete_and_close(&chain);
 }
 
-START_TEST(a_saved_resolution_blocks_completion_only_while_it_has_candidates) {
-    struct chain chain;
-    open_chain(&chain, 0);
+/* Study 0 is included, and has its completed session. */
+static struct target open_with_extracted_study(struct chain *chain) {
+    open_chain(chain, 0, NULL);
     for (unsigned stage = 0; stage < PROFILES; stage++) {
-        chain_select(&chain, stage, 0);
-        for (unsigned who = 1; (chain_expected(&chain).stages[stage].done & 1) == 0; who++)
-            ck_assert(chain_decide(&chain, (struct target){.stage = stage, .who = who}, "include"));
+        chain_select(chain, stage, 0);
+        for (unsigned who = 1; (chain_expected(chain).stages[stage].done & 1) == 0; who++)
+            ck_assert(chain_decide(chain, (struct target){.stage = stage, .who = who}, "include"));
     }
     const struct target at = {.stage = EXTRACTION, .who = 1};
-    chain_select(&chain, EXTRACTION, 0);
-    while (chain_expected(&chain).ready == 0)
-        ck_assert(step_extract(&chain, at));
+    chain_select(chain, EXTRACTION, 0);
+    while (chain_expected(chain).ready == 0)
+        ck_assert(step_extract(chain, at));
+    return at;
+}
+
+START_TEST(a_link_outlives_a_publication_a_completed_stage_and_a_restore) {
+    static bool (*const script[])(struct chain * chain, struct target at) = {step_withdraw_session, step_link_report,
+                                                                             step_republish_form,   step_complete_stage,
+                                                                             step_restore_backup,   step_unlink_report};
+    struct chain chain;
+    const struct target at = open_with_extracted_study(&chain);
+    for (size_t i = 0; i < sizeof script / sizeof *script; i++) {
+        chain_select(&chain, EXTRACTION, 0);
+        ck_assert(script[i](&chain, at));
+        end_step(&chain);
+    }
+    ck_assert(chain.stages[EXTRACTION].was_notified); /* the report arrived in the completed stage */
+    delete_and_close(&chain);
+}
+END_TEST
+
+START_TEST(a_saved_resolution_blocks_completion_only_while_it_has_candidates) {
+    struct chain chain;
+    const struct target at = open_with_extracted_study(&chain);
     ck_assert(step_save_resolution(&chain, at));
     ck_assert(!step_complete_stage(&chain, at));
     ck_assert(step_withdraw_session(&chain, at));
@@ -170,10 +220,11 @@ START_TEST(every_reader_agrees_about_every_study_and_every_stage_can_be_complete
     }
     for (unsigned seed = 1; seed <= seeds; seed++)
         run_seed(seed, succeeded);
-    for (size_t i = 0; seeds > SEEDS && i < ACTIONS; i++) /* a few seeds can miss a rare step */
+    for (size_t i = 0; seeds >= MANY_SEEDS && i < ACTIONS; i++) /* a few seeds can miss a rare step */
         ck_assert_msg(succeeded[i] > 0, "%s never succeeded", actions[i].name);
 }
 END_TEST
 
-EVD_TEST_MAIN("chain", a_saved_resolution_blocks_completion_only_while_it_has_candidates,
+EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_restore,
+              a_saved_resolution_blocks_completion_only_while_it_has_candidates,
               every_reader_agrees_about_every_study_and_every_stage_can_be_completed)

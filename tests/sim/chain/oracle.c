@@ -73,7 +73,7 @@ static size_t add_claims(struct expected_stage *stage, evd_uuid scope, const str
     return count;
 }
 
-static void add_screening(struct expected *expected, const struct chain *chain, const struct evd_study *study,
+static void add_screening(struct expected *expected, struct chain *chain, const struct evd_study *study,
                           study_set bit) {
     for (unsigned at = 0; at < PROFILES; at++) {
         const struct evd_profile_summary *entry = evd_screening_find(study, chain->stages[at].profile);
@@ -86,6 +86,7 @@ static void add_screening(struct expected *expected, const struct chain *chain, 
         if (missing_votes > claims) stage->has_slot |= bit;
         if (entry->votes.count > 0) expected->voted |= bit;
         if (entry->votes.count > 0) stage->begun |= bit;
+        if (entry->votes.count + entry->withdrawals.count > 0) chain->stages[at].had_vote |= bit;
         for (unsigned who = 0; who < MEMBERS; who++) {
             const struct evd_vote *vote = evd_screening_vote(entry, person(who));
             if ((vote != NULL && counts(&chain->stages[at], vote)) ||
@@ -155,6 +156,21 @@ static void add_gold(struct expected *expected, struct chain *chain, const struc
     expected->blocking_task |= unsettled | (bit & expected->open_query);
 }
 
+static void add_positions(struct expected *expected, const struct chain *chain) {
+    study_set passed = expected->present;
+    for (unsigned at = 0; at < STAGES; at++) {
+        struct expected_stage *stage = &expected->stages[at];
+        stage->set_aside = passed & chain->stages[at].closed_for & ~chain->stages[at].had_vote;
+        stage->counted = passed & ~(at == EXTRACTION ? chain->linked : stage->set_aside);
+        stage->open &= stage->counted;
+        if (at < PROFILES) passed &= stage->results[INCLUDED] & ~expected->not_retrieved;
+    }
+    expected->included = passed;
+    expected->in_form = (evd_uuid_is_nil(chain->spare_stage) ? passed : expected->present) & ~chain->linked;
+    if (evd_uuid_is_nil(chain->external_stage)) expected->automated[ABSTRACTS] = expected->stages[ABSTRACTS].set_aside;
+    expected->automated[FULL_TEXT] = expected->stages[FULL_TEXT].set_aside;
+}
+
 struct expected chain_expected(struct chain *chain) {
     struct expected expected = {0};
     for (unsigned i = 0; i < chain->study_count; i++) {
@@ -178,12 +194,6 @@ struct expected chain_expected(struct chain *chain) {
     expected.stages[EXTRACTION].below_target = ~expected.ready;
     expected.stages[EXTRACTION].done = expected.ready;
     expected.stages[EXTRACTION].begun |= expected.started;
-    study_set passed = expected.present;
-    for (struct expected_stage *stage = expected.stages; stage < expected.stages + STAGES; stage++) {
-        stage->counted = passed;
-        stage->open &= passed;
-        passed &= stage->results[INCLUDED] & ~expected.not_retrieved;
-    }
-    expected.in_form = evd_uuid_is_nil(chain->spare_stage) ? expected.stages[EXTRACTION].counted : expected.present;
+    add_positions(&expected, chain);
     return expected;
 }

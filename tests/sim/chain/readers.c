@@ -13,6 +13,11 @@ void expect_count(struct chain *chain, const json_t *object, const char *member,
         CHAIN_EXPECT(chain, false, "%s should count the studies %#x in %s", member, expected, json_dumps(object, 0));
 }
 
+/* The member may be left out when it is zero. */
+void expect_optional_count(struct chain *chain, const json_t *object, const char *member, study_set expected) {
+    if (expected != 0 || json_object_get(object, member) != NULL) expect_count(chain, object, member, expected);
+}
+
 study_set studies_in(struct chain *chain, const json_t *items, const char *id_member, const char *kind) {
     study_set found = 0;
     ck_assert(json_is_array(items));
@@ -47,6 +52,7 @@ static void check_progress(struct chain *chain, const struct expected *expected,
     const struct expected_stage *stage = &expected->stages[at];
     const json_t *progress = chain_must(chain, &evd_command_get_progress, OBSERVER, NULL);
     expect_count(chain, progress, "studies", stage->counted);
+    expect_optional_count(chain, progress, "setAside", stage->set_aside);
     if (at == EXTRACTION) {
         const json_t *states = json_object_get(progress, "extraction");
         expect_count(chain, states, "untouched", stage->counted & ~expected->started);
@@ -104,12 +110,17 @@ static void expect_notice(struct chain *chain, struct chain_stage *stage) {
     stage->was_notified = true;
 }
 
-static void check_arrivals(struct chain *chain, const json_t *readiness, unsigned at, study_set counted,
-                           study_set with_work) {
-    struct chain_stage *stage = &chain->stages[at];
+study_set chain_note_arrivals(struct chain_stage *stage, study_set counted) {
     study_set entered = counted & ~stage->counted;
     stage->counted = counted;
     stage->stayed = stage->is_completed ? stage->stayed & counted : counted;
+    return entered;
+}
+
+static void check_arrivals(struct chain *chain, const json_t *readiness, unsigned at, study_set counted,
+                           study_set with_work) {
+    struct chain_stage *stage = &chain->stages[at];
+    study_set entered = chain_note_arrivals(stage, counted);
     stage->was_notified &= stage->is_completed;
     expect_count(chain, readiness, "arrivals", counted & ~stage->stayed & with_work);
     if (stage->is_completed && !stage->was_notified && (entered & with_work) != 0) expect_notice(chain, stage);
@@ -194,6 +205,33 @@ static void check_lists(struct chain *chain, const struct expected *expected) {
                    studies_in(chain, json_object_get(chain->last.body, "claims"), "studyId", NULL), claimed);
         if (who == chain->first_reviewer + chain->step % chain->team) check_study_list(chain, expected, who);
     }
+}
+
+/* The files of one study, with those of its duplicates and linked reports; and which studies lack a report. */
+void chain_check_files(struct chain *chain, const struct expected *expected) {
+    static const char *const kinds[FILE_KINDS] = {"report", "supplement"};
+    unsigned shown = chain->step / TURNS % chain->study_count;
+    study_set has_report = 0, of_study = 0;
+    for (unsigned i = 0; i < chain->study_count; i++) {
+        if ((expected->present >> i & 1) == 0) continue;
+        study_set family = chain_family(chain, i);
+        if ((family & chain->files[REPORT]) != 0) has_report |= 1U << i;
+        if (chain_main_report(chain, i) == chain_main_report(chain, shown)) of_study |= family;
+        CHAIN_EXPECT(
+            chain, (family & chain->fetched) == 0 || chain_study(chain, i)->retrieval.value == EVD_RETRIEVAL_RETRIEVED,
+            "study %u got a report, but is not retrieved", i);
+    }
+    study_set sought = expected->present & expected->stages[ABSTRACTS].results[INCLUDED];
+    expect_set(chain, "the missing full texts", listed(chain, &evd_command_list_missing_full_texts, OBSERVER, "id"),
+               ((sought & ~expected->stages[FULL_TEXT].set_aside) | expected->in_form) & ~has_report);
+    if (of_study == 0) return;
+    chain_select(chain, EXTRACTION, shown);
+    ck_assert(chain_send(
+        chain, chain_with(chain, chain_request(chain, &evd_command_list_files, OBSERVER, NULL), "linked", "true")));
+    for (unsigned kind = 0; kind < FILE_KINDS; kind++)
+        expect_set(chain, kinds[kind],
+                   studies_in(chain, json_object_get(chain->last.body, "items"), "studyId", kinds[kind]),
+                   of_study & chain->files[kind]);
 }
 
 void chain_check_readers(struct chain *chain) {

@@ -3,6 +3,8 @@
 
 #include "../../support/csv_rows.h"
 
+#include "evidenced/runtime/parameter.h"
+
 /* A primary whose import was undone has no record of its own, so one of its aliases is no duplicate. */
 static study_set stand_ins(struct chain *chain, study_set cited_aliases) {
     study_set primaries = 0, found = 0;
@@ -18,31 +20,51 @@ static study_set stand_ins(struct chain *chain, study_set cited_aliases) {
     return found;
 }
 
+static const json_t *count_in(const json_t *flow, const char *key) {
+    const json_t *counts = json_object_get(flow, "counts");
+    size_t at = 0;
+    while (strcmp(string_in(json_array_get(counts, at), "key"), key) != 0)
+        at++;
+    return json_array_get(counts, at);
+}
+
+/* A study counts once, as its main report if that is included. Without that, nobody extracts it. */
+static void check_studies_of_reports(struct chain *chain, const json_t *flow, study_set included, study_set waiting) {
+    study_set mains = 0;
+    for (unsigned i = 0; i < chain->study_count; i++)
+        if ((included >> i & 1) != 0) mains |= 1U << chain_main_report(chain, i);
+    expect_count(chain, count_in(flow, "total_studies"), "n", mains);
+    expect_count(chain, count_in(flow, "total_reports"), "n", included);
+    bool is_complete = json_is_true(json_object_get(flow, "complete"));
+    CHAIN_EXPECT(chain, is_complete == (waiting == 0 && (mains & ~included) == 0), "complete is %d", is_complete);
+}
+
 static void check_flow(struct chain *chain, const struct expected *expected) {
     const study_set *abstracts = expected->stages[ABSTRACTS].results, *full_text = expected->stages[FULL_TEXT].results;
     study_set present = expected->present, retracted = expected->removed & expected->voted;
     study_set screened = present | retracted, retrieved = abstracts[INCLUDED] & ~expected->not_retrieved;
     study_set cited_aliases = expected->merged & ~chain->uncited, standing_in = stand_ins(chain, cited_aliases);
+    const study_set *automated = expected->automated;
+    study_set unscreened = present & ~abstracts[INCLUDED] & ~abstracts[EXCLUDED] & ~automated[ABSTRACTS];
+    study_set unassessed = present & retrieved & ~full_text[INCLUDED] & ~full_text[EXCLUDED] & ~automated[FULL_TEXT];
     const struct {
         const char *key;
         study_set studies;
     } boxes[] = {
         {"duplicates", cited_aliases & ~standing_in},
         {"excluded_other", expected->removed & ~retracted},
-        {"dbr_awaiting_screening", present & ~abstracts[INCLUDED] & ~abstracts[EXCLUDED]},
+        {"excluded_automatic", automated[ABSTRACTS]},
+        {"dbr_awaiting_screening", unscreened},
         {"records_excluded", (present & abstracts[EXCLUDED]) | (retracted & ~abstracts[INCLUDED])},
         {"dbr_notretrieved_reports", screened & abstracts[INCLUDED] & expected->not_retrieved},
-        {"dbr_awaiting_assessment", present & retrieved & ~full_text[INCLUDED] & ~full_text[EXCLUDED]},
-        {"dbr_excluded", retrieved & (retracted | (present & full_text[EXCLUDED]))},
-        {"dbr_included", expected->stages[EXTRACTION].counted},
+        {"dbr_awaiting_assessment", unassessed},
+        {"dbr_excluded", retrieved & (retracted | (present & full_text[EXCLUDED]) | automated[FULL_TEXT])},
+        {"dbr_included", expected->included},
     };
     json_t *flow = json_incref(json_object_get(chain_must(chain, &evd_command_get_flow, OBSERVER, NULL), "flow"));
-    const json_t *counts = json_object_get(flow, "counts");
+    check_studies_of_reports(chain, flow, expected->included, unscreened | unassessed);
     for (size_t i = 0; i < sizeof boxes / sizeof *boxes; i++) {
-        size_t at = 0;
-        while (strcmp(string_in(json_array_get(counts, at), "key"), boxes[i].key) != 0)
-            at++;
-        expect_count(chain, json_array_get(counts, at), "n", boxes[i].studies);
+        expect_count(chain, count_in(flow, boxes[i].key), "n", boxes[i].studies);
         if (boxes[i].studies == 0 || standing_in != 0) continue; /* any of several aliases may stand in */
         ck_assert(
             chain_send(chain, chain_with(chain, chain_request(chain, &evd_command_list_flow_studies, OBSERVER, NULL),
@@ -83,13 +105,16 @@ static study_set rows_with(struct chain *chain, const struct csv_rows *rows, con
 
 static void check_screening(struct chain *chain, const struct expected *expected) {
     static const char *const columns[PROFILES] = {"P0/result", "P1/result"};
+    static const char *const reasons[PROFILES] = {"P0/reasons", "P1/reasons"};
     static const char *const names[RESULTS] = {[CONFLICT] = "Conflict", "Included", "Excluded"};
     struct csv_rows rows = exported(chain, export_request(chain, &evd_command_export_screening, false));
     expect_set(chain, "screening.csv", rows_with(chain, &rows, NULL, NULL), expected->present);
-    for (unsigned at = 0; at < PROFILES; at++)
+    for (unsigned at = 0; at < PROFILES; at++) {
+        expect_set(chain, reasons[at], rows_with(chain, &rows, reasons[at], "setAside"), expected->automated[at]);
         for (unsigned result = CONFLICT; result < RESULTS; result++)
             expect_set(chain, columns[at], rows_with(chain, &rows, columns[at], names[result]),
                        expected->stages[at].results[result] & expected->stages[at].counted);
+    }
     csv_rows_done(&rows);
 }
 
@@ -139,6 +164,8 @@ static void check_gold_manifest(struct chain *chain, const struct expected *expe
     study_set ever = expected->gold | expected->retracted, dormant = ever & expected->present & ~expected->in_form;
     study_set excluded = abstracts[EXCLUDED] | full_text[EXCLUDED],
               included = abstracts[INCLUDED] & full_text[INCLUDED];
+    study_set linked = dormant & (evd_uuid_is_nil(chain->spare_stage) ? expected->included : expected->present);
+    dormant &= ~linked;
     json_t *manifest = manifest_of(chain, true);
     const json_t *counts = json_object_get(manifest, "gold"), *left_out = json_object_get(counts, "leftOut");
     expect_count(chain, counts, "current", exported_gold & ~expected->outdated & ~expected->queried);
@@ -148,14 +175,23 @@ static void check_gold_manifest(struct chain *chain, const struct expected *expe
     expect_count(chain, left_out, "excluded", dormant & excluded);
     expect_count(chain, left_out, "waiting", dormant & ~excluded & ~included);
     expect_count(chain, left_out, "notRetrieved", dormant & included);
+    expect_optional_count(chain, left_out, "linked", linked);
     expect_count(chain, left_out, "retracted", expected->retracted & expected->in_form);
     expect_count(chain, left_out, "split", expected->gold & expected->in_form & ~exported_gold);
     json_decref(manifest);
 }
 
+static bool has_formats(const struct evd_command *command) {
+    for (size_t i = 0; command->query[i] != NULL; i++)
+        if (strcmp(command->query[i]->name, "formatVersion") == 0) return true;
+    return false;
+}
+
 void chain_check_citation(struct chain *chain, const struct citation *citation) {
-    struct asked *asked = chain_with(chain, chain_request(chain, citation->command, OBSERVER, NULL), "asOf",
-                                     evd_text_print(&chain->arena, "%llu", (unsigned long long)citation->cut).bytes);
+    struct asked *asked =
+        chain_with(chain, chain_request(chain, citation->command, OBSERVER, NULL), "asOf", citation->as_of);
+    if (citation->is_of_release && has_formats(citation->command))
+        asked = chain_with(chain, asked, "formatVersion", "1");
     if (citation->parameter != NULL) asked = chain_with(chain, asked, citation->parameter, citation->value);
     struct streamed file = chain_download(chain, asked, NULL);
     if (strcmp(file.bytes, citation->file.bytes) != 0)
@@ -164,15 +200,15 @@ void chain_check_citation(struct chain *chain, const struct citation *citation) 
     streamed_done(&file);
 }
 
-/* The last four take turns, to keep a step cheap. */
 void chain_check_reports(struct chain *chain, const struct expected *expected) {
     check_flow(chain, expected);
     check_screening(chain, expected);
     study_set exported_gold = check_gold(chain, expected);
-    unsigned turn = chain->step % 4;
+    unsigned turn = chain->step % TURNS;
     if (turn == 0) check_gold_manifest(chain, expected, exported_gold);
     if (turn == 1) check_answers(chain, expected);
     if (turn == 2) check_blinded_votes(chain, expected);
-    if (turn == 3 && chain->citation_count > 0)
-        chain_check_citation(chain, &chain->citations[chain->step / 4 % chain->citation_count]);
+    if (turn == 3) chain_check_files(chain, expected);
+    if (turn == 4 && chain->citation_count > 0)
+        chain_check_citation(chain, &chain->citations[chain->step / TURNS % chain->citation_count]);
 }

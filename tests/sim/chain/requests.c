@@ -57,6 +57,12 @@ struct streamed chain_download(struct chain *chain, struct asked *asked, evd_sta
 
 bool chain_send(struct chain *chain, struct asked *asked) {
     const struct evd_command *command = asked_call(asked)->command;
+    if (chain->release != NULL) {
+        struct reply reply = release_ask(chain, asked);
+        reply_done(&chain->last);
+        chain->last = reply;
+        return reply.code == EVD_OK;
+    }
     asked_go(asked);
     asked_await(asked);
     evd_uuid operation = asked_call(asked)->made;
@@ -97,7 +103,29 @@ unsigned chain_study_index(struct chain *chain, const char *id) {
 }
 
 const struct evd_study *chain_study(struct chain *chain, unsigned study) {
+    release_copy(chain);
     return BEHIND_READ(&chain->house, study, chain->studies[study], &chain->arena);
+}
+
+study_set chain_family(struct chain *chain, unsigned study) {
+    const struct evd_uuids aliases = chain_study(chain, study)->aliases;
+    study_set family = 1U << study;
+    for (unsigned i = 0; i < chain->study_count; i++)
+        if (evd_uuids_contain(aliases, chain->studies[i])) family |= 1U << i;
+    return family;
+}
+
+void chain_run_job(struct chain *chain, const struct evd_job *job) {
+    for (struct evd_job_run run = {.again = true}; run.again;) {
+        struct asked *asked = asked_new(&chain->house, job->command, (struct evd_ids){.project = chain->ids.project},
+                                        evd_uuid_nil(), evd_uuid_nil(), NULL);
+        run.again = false;
+        asked_call(asked)->request = &run;
+        asked_go(asked);
+        asked_await(asked);
+        ck_assert_int_eq(asked_call(asked)->outcome.code, EVD_OK);
+        asked_drop(asked);
+    }
 }
 
 const struct evd_form_session *chain_session(struct chain *chain, const struct evd_study *study, unsigned who) {

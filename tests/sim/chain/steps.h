@@ -17,7 +17,7 @@ static inline unsigned below(struct chain *chain, unsigned bound) {
 }
 
 /* False: refused, or not applicable. */
-#define STEP(name, weight, first, last) bool step_##name(struct chain *chain, struct target at);
+#define STEP(name, weight, first, last, is_released) bool step_##name(struct chain *chain, struct target at);
 #include "steps.def"
 #undef STEP
 
@@ -28,5 +28,12 @@ void chain_set_up(struct chain *chain);
 bool chain_decide(struct chain *chain, struct target at, const char *decision);
 
 void chain_archive(struct chain *chain, bool is_archived);
+
+/** Of the selected stage. */
+long long chain_settings_version(struct chain *chain);
+
+/** Begin on an embedded store, and later move it into the MongoDB database that the house was opened on. */
+void chain_begin_embedded(struct chain *chain);
+void chain_move_to_mongodb(struct chain *chain);
 
 #endif

@@ -1,24 +1,20 @@
-/* Steps of the administrator and the operator on definitions, stages, members and the whole project. */
+/* Steps of the administrator on definitions, stages, members and the whole project. */
 #include "steps.h"
 
-#include "../../support/store_fixture.h"
-
 #include "evidenced/commands/plans.h"
-#include "evidenced/runtime/job.h"
-#include "evidenced/runtime/watermark.h"
-#include "evidenced/store/embedded.h"
-
-#include <stdlib.h>
 
 enum { FIRST_STUDIES = 5 };
+
+static const char *consensus(const struct chain *chain) {
+    return chain->release == NULL ? ",\"consensus\":true" : "";
+}
 
 static const char *definition(struct chain *chain, unsigned mode) {
     static const char *const modes[MODES] = {"single", "dual", "tieBreak", "majority"};
     const char *panel =
         mode == MAJORITY ? evd_text_print(&chain->arena, ",\"reviewers\":%u", chain_panel(chain)).bytes : "";
-    return evd_text_print(&chain->arena,
-                          "{\"criteria\":\"Step %u\",\"agreement\":{\"mode\":\"%s\",\"consensus\":true%s}}",
-                          chain->step, modes[mode], panel)
+    return evd_text_print(&chain->arena, "{\"criteria\":\"Step %u\",\"agreement\":{\"mode\":\"%s\"%s%s}}", chain->step,
+                          modes[mode], consensus(chain), panel)
         .bytes;
 }
 
@@ -170,12 +166,17 @@ bool step_delete_spare_stage(struct chain *chain, struct target at) {
     return true;
 }
 
+long long chain_settings_version(struct chain *chain) {
+    return json_integer_value(
+        json_object_get(chain_must(chain, &evd_command_get_stage, ADMIN, NULL), "settingsVersion"));
+}
+
 bool step_try_to_break_chain(struct chain *chain, struct target at) {
     if (at.stage == ABSTRACTS && !evd_uuid_is_nil(chain->external_stage)) return false;
     CHAIN_EXPECT(chain,
                  !chain_try(chain, &evd_command_delete_stage, ADMIN, NULL) &&
                      !chain_try(chain, &evd_command_publish_stage_settings, ADMIN,
-                                json_of("{'baseVersion':1,'clear':['profileId']}")),
+                                json_of("{'baseVersion':%lld,'clear':['profileId']}", chain_settings_version(chain))),
                  "stage %u has left the chain", at.stage);
     return true;
 }
@@ -194,17 +195,7 @@ bool step_leave(struct chain *chain, struct target at) {
 /* Until the job has run, progress counts the studies instead of adding up the commands' changes. */
 bool step_fold_progress(struct chain *chain, struct target at) {
     (void)at;
-    for (struct evd_job_run run = {.again = true}; run.again;) {
-        struct asked *asked =
-            asked_new(&chain->house, evd_job_fold_statistics.command, (struct evd_ids){.project = chain->ids.project},
-                      evd_uuid_nil(), evd_uuid_nil(), NULL);
-        run.again = false;
-        asked_call(asked)->request = &run;
-        asked_go(asked);
-        asked_await(asked);
-        ck_assert_int_eq(asked_call(asked)->outcome.code, EVD_OK);
-        asked_drop(asked);
-    }
+    chain_run_job(chain, &evd_job_fold_statistics);
     return true;
 }
 
@@ -223,11 +214,19 @@ bool step_cite_export(struct chain *chain, struct target at) {
     };
     (void)at;
     if (chain->citation_count == MAX_CITATIONS) return false;
-    struct citation *citation = &chain->citations[chain->citation_count++];
-    *citation = exports[below(chain, sizeof exports / sizeof *exports)];
-    struct asked *asked = chain_request(chain, citation->command, OBSERVER, NULL);
-    if (citation->parameter != NULL) asked = chain_with(chain, asked, citation->parameter, citation->value);
-    citation->file = chain_download(chain, asked, &citation->cut);
+    struct citation citation = exports[below(chain, sizeof exports / sizeof *exports)];
+    citation.is_of_release = chain->release != NULL;
+    if (citation.is_of_release && citation.value != NULL && strcmp(citation.value, "1") == 0) return false;
+    struct asked *asked = chain_request(chain, citation.command, OBSERVER, NULL);
+    if (citation.parameter != NULL) asked = chain_with(chain, asked, citation.parameter, citation.value);
+    if (citation.is_of_release) {
+        release_cite(chain, asked, &citation);
+    } else {
+        evd_stamp cut;
+        citation.file = chain_download(chain, asked, &cut);
+        (void)snprintf(citation.as_of, sizeof citation.as_of, "%llu", (unsigned long long)cut);
+    }
+    chain->citations[chain->citation_count++] = citation;
     return true;
 }
 
@@ -245,39 +244,10 @@ bool step_archive_for_a_while(struct chain *chain, struct target at) {
     return true;
 }
 
-static bool is_on_embedded_store(void) {
-    const char *store = getenv("EVIDENCED_TEST_STORE");
-    return !evd_store_fixture_is_mongo() && (store == NULL || strcmp(store, "simulated") != 0);
-}
-
-/* Only the embedded store makes backups itself. On the others, this restarts the service. */
-bool step_restore_backup(struct chain *chain, struct target at) {
-    (void)at;
-    if (!is_on_embedded_store()) {
-        house_restart(&chain->house);
-        evd_watermark_load(chain->house.runtime);
-        return true;
-    }
-    const char *backup =
-        evd_text_print(&chain->arena, "%s/backup-%u-%u", evd_test_directory(), chain->seed, chain->step).bytes;
-    const struct evd_embedded_options options = {.directory =
-                                                     evd_text_print(&chain->arena, "%s-restored", backup).bytes,
-                                                 .catalogue = evd_catalogue_stored(),
-                                                 .clock = chain->house.time,
-                                                 .free_bytes_floor = 1};
-    char error[EVD_EMBEDDED_ERROR_BYTES] = "";
-    ck_assert_int_eq(evd_store_backup(chain->house.store, backup).status, EVD_STORE_OK);
-    struct evd_store *restored =
-        evd_embedded_restore(&options, backup, error) ? evd_embedded_open(&options, error) : NULL;
-    CHAIN_EXPECT(chain, restored != NULL && error[0] == '\0', "%s", error);
-    house_move(&chain->house, restored);
-    evd_watermark_load(chain->house.runtime);
-    return true;
-}
-
 static void set_up_team(struct chain *chain) {
     static const unsigned teams[] = {REVIEWERS, REVIEWERS, 2, 1};
-    chain->team = teams[chain->seed % (sizeof teams / sizeof *teams)];
+    /* Fewer than three need consensus, which 0.2.0 lacks. */
+    chain->team = chain->release != NULL ? REVIEWERS : teams[chain->seed % (sizeof teams / sizeof *teams)];
     chain->first_reviewer = chain->team == REVIEWERS ? RECONCILER : ADMIN;
     set_roles(chain, OBSERVER, "'admin'");
     set_roles(chain, ADMIN, chain_reviews(chain, ADMIN) ? "'admin','reviewer'" : "'admin'");
@@ -295,8 +265,8 @@ void chain_set_up(struct chain *chain) {
     chain->target = chain->team == 1 || chain->seed % 3 == 0 ? 1 : 2;
     chain->cap = chain->target + below(chain, 2);
     chain_must(chain, &evd_command_create_form, ADMIN,
-               json_of("{'name':'F','consensus':true,'capacity':{'target':%u,'cap':%u}," QUESTIONS "}", chain->target,
-                       chain->cap, 0U, 0U));
+               json_of("{'name':'F'%s,'capacity':{'target':%u,'cap':%u}," QUESTIONS "}", consensus(chain),
+                       chain->target, chain->cap, 0U, 0U));
     chain->ids.form = imports_id(&chain->last, "id");
     for (unsigned at = 0; at < STAGES; at++) {
         stages[at] = (struct chain_stage){.published = 1, .mode = draw_mode(chain)};
