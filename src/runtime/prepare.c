@@ -5,6 +5,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/body.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -64,19 +65,31 @@ void evd_call_evict_body(const struct evd_call *call) {
     if (call->body_is_mapped) (void)madvise((void *)(uintptr_t)call->body.bytes, call->body.size_bytes, MADV_DONTNEED);
 }
 
-/* Equals evd_sha256_of_parts, without making a spooled body resident. */
-static struct evd_sha256 digest_in_steps(const struct evd_call *call, const struct evd_text *parts, size_t count) {
+/* Hashes without making a spooled body resident. */
+static void hash_in_steps(const struct evd_call *call, struct evd_text text, struct evd_sha256_running *running) {
     enum { STEP_BYTES = 4 << 20 };
+    for (size_t at = 0; at < text.size_bytes; at += STEP_BYTES) {
+        size_t left_bytes = text.size_bytes - at;
+        evd_sha256_add(running, text.bytes + at, left_bytes < STEP_BYTES ? left_bytes : STEP_BYTES);
+        evd_call_evict_body(call);
+    }
+}
+
+struct evd_sha256 evd_call_body_sha256(const struct evd_call *call) {
+    struct evd_sha256_running running;
+    evd_sha256_begin(&running);
+    hash_in_steps(call, call->body, &running);
+    return evd_sha256_so_far(&running);
+}
+
+/* Equals evd_sha256_of_parts. */
+static struct evd_sha256 digest_in_steps(const struct evd_call *call, const struct evd_text *parts, size_t count) {
     struct evd_sha256_running running;
     evd_sha256_begin(&running);
     for (size_t i = 0; i < count; i++) {
         uint64_t length = htobe64(parts[i].size_bytes);
         evd_sha256_add(&running, &length, sizeof length);
-        for (size_t at = 0; at < parts[i].size_bytes; at += STEP_BYTES) {
-            size_t left_bytes = parts[i].size_bytes - at;
-            evd_sha256_add(&running, parts[i].bytes + at, left_bytes < STEP_BYTES ? left_bytes : STEP_BYTES);
-            evd_call_evict_body(call);
-        }
+        hash_in_steps(call, parts[i], &running);
     }
     return evd_sha256_so_far(&running);
 }

@@ -3,6 +3,7 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/domain/flow.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/body.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 
@@ -12,18 +13,10 @@ const struct evd_parameter evd_parameter_source_type = {
     .values =
         (const char *const[]){"database", "register", "website", "organisation", "citationSearch", "update", NULL}};
 
-enum { DIGEST_STEP_BYTES = 4 << 20, MOST_EARLIER_IMPORTS = 100, DATE_BYTES = 10 };
+enum { MOST_EARLIER_IMPORTS = 100, DATE_BYTES = 10 };
 
 evd_uuid evd_source_file_digest(const struct evd_call *call, struct evd_text sheet) {
-    struct evd_sha256_running running;
-    evd_sha256_begin(&running);
-    for (size_t at = 0; at < call->body.size_bytes; at += DIGEST_STEP_BYTES) {
-        size_t left_bytes = call->body.size_bytes - at;
-        evd_sha256_add(&running, call->body.bytes + at,
-                       left_bytes < DIGEST_STEP_BYTES ? left_bytes : DIGEST_STEP_BYTES);
-        evd_call_evict_body(call);
-    }
-    struct evd_sha256 digest = evd_sha256_so_far(&running);
+    struct evd_sha256 digest = evd_call_body_sha256(call);
     const struct evd_text parts[] = {{(const char *)digest.bytes, sizeof digest.bytes}, sheet};
     return evd_uuid_derive("importedFile", parts, sheet.size_bytes > 0 ? 2 : 1);
 }

@@ -3,6 +3,7 @@
 #include "commands/import/import_file.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/formats/spreadsheet.h"
+#include "evidenced/runtime/body.h"
 
 #include <ctype.h>
 
@@ -69,22 +70,6 @@ static void read_header(struct evd_call *call, struct evd_bulk_file *file) {
         refuse_file(call, file, (struct evd_table_refusal){.code = EVD_ERROR_NO_KNOWN_COLUMN, .row = header->row});
 }
 
-static struct evd_text body_sha256(struct evd_call *call) {
-    struct evd_sha256_running running;
-    struct evd_buffer hex;
-    evd_sha256_begin(&running);
-    for (size_t at = 0; at < call->body.size_bytes; at += EVD_MIB) {
-        size_t left_bytes = call->body.size_bytes - at;
-        evd_sha256_add(&running, call->body.bytes + at, left_bytes < EVD_MIB ? left_bytes : EVD_MIB);
-        evd_call_evict_body(call);
-    }
-    struct evd_sha256 digest = evd_sha256_so_far(&running);
-    evd_buffer_init(&hex, call->arena, 0);
-    for (size_t i = 0; i < sizeof digest.bytes; i++)
-        evd_buffer_print(&hex, "%02x", digest.bytes[i]);
-    return evd_buffer_text(&hex);
-}
-
 static void open_file(struct evd_call *call, struct evd_bulk_file *file) {
     struct evd_table_refusal refusal;
     struct evd_table_options options = evd_file_options(call);
@@ -92,7 +77,7 @@ static void open_file(struct evd_call *call, struct evd_bulk_file *file) {
     options.context = call;
     options.may_be_export = file->layout == &evd_bulk_layout_fields;
     call->parts.arenas[EVD_BULK_READER_ARENA].cap_bytes = EVD_TABLE_READER_BYTES;
-    file->report.file_sha256 = body_sha256(call);
+    file->report.file_sha256 = evd_sha256_text(evd_call_body_sha256(call), call->arena);
     file->report.file_bytes = (int64_t)call->body.size_bytes;
     if (evd_table_open(call->body, &options, &call->parts.arenas[EVD_BULK_READER_ARENA], &file->table, &refusal))
         file->layout->read_header(call, file);

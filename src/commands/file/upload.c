@@ -5,13 +5,14 @@
 #include "commands/support.h"
 #include "evidenced/domain/file.h"
 #include "evidenced/domain/study.h"
+#include "evidenced/runtime/body.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"
 
 #include <assert.h>
 #include <inttypes.h>
 
-enum { ABANDONED_MS = 60 * 60 * 1000, HASH_STEP_BYTES = 4 << 20 };
+enum { ABANDONED_MS = 60 * 60 * 1000 };
 
 static const char *const kinds[] = {"report", "supplement", NULL};
 static const struct evd_parameter name_parameter = {
@@ -32,17 +33,6 @@ struct part {
     const struct evd_study_update *update; /* NULL while chunks are missing */
 };
 
-static struct evd_text sha256_of_body(const struct evd_call *call) {
-    struct evd_sha256_running running;
-    evd_sha256_begin(&running);
-    for (size_t at = 0; at < call->body.size_bytes; at += HASH_STEP_BYTES) {
-        size_t rest = call->body.size_bytes - at;
-        evd_sha256_add(&running, call->body.bytes + at, rest < HASH_STEP_BYTES ? rest : HASH_STEP_BYTES);
-        evd_call_evict_body(call);
-    }
-    return evd_sha256_text(evd_sha256_so_far(&running), call->arena);
-}
-
 static struct evd_outcome upload_parse(struct evd_call *call) {
     struct upload *upload = call->parts.state = EVD_NEW(call->arena, struct upload);
     struct evd_study_file *file = &upload->file;
@@ -58,7 +48,7 @@ static struct evd_outcome upload_parse(struct evd_call *call) {
                                     .is_pdf = format == EVD_FILE_FORMAT_PDF,
                                     .size_bytes = call->precheck_bytes > 0 ? call->precheck_bytes
                                                                            : (int64_t)call->body.size_bytes,
-                                    .sha256 = sha256_of_body(call),
+                                    .sha256 = evd_sha256_text(evd_call_body_sha256(call), call->arena),
                                     .uploaded_by = call->caller};
     if (name.size_bytes == 0)
         file->name = evd_text_print(call->arena, "%s%s", kinds[is_supplement], file->is_pdf ? ".pdf" : "");
