@@ -18,8 +18,13 @@ evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256) {
     return evd_uuid_derive("fileContent", parts, 2);
 }
 
+_Static_assert(EVD_LIMIT_FILE_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES <= UINT16_MAX, "a chunk's number fits its id");
+
+/* Consecutive keys: with scattered ones, every compaction would rewrite the chunks of all other files. */
 evd_uuid evd_file_chunk_id(evd_uuid content, int64_t number) {
-    return evd_made_id("fileChunk", content, content, (uint64_t)number);
+    content.bytes[14] = (uint8_t)((uint64_t)number >> 8U);
+    content.bytes[15] = (uint8_t)number;
+    return content;
 }
 
 evd_uuid evd_study_file_id(evd_uuid study, evd_uuid content) {

@@ -1,5 +1,7 @@
 #include "evidenced/http/spool.h"
 
+#include "evidenced/base/reaper.h"
+
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -12,6 +14,7 @@
 
 struct evd_spool {
     char *directory;
+    struct evd_reaper *reaper; /* bodies end on the threads that serve all connections */
     uint64_t most_bytes, free_bytes_floor;
     _Atomic uint64_t held_bytes;
 };
@@ -34,6 +37,8 @@ struct evd_spool *evd_spool_open(const struct evd_spool_options *options, char r
     char *directory = strdup(options->directory);
     if (spool == NULL || directory == NULL) abort();
     spool->directory = directory;
+    spool->reaper = evd_reaper_open(NULL);
+    if (spool->reaper == NULL) abort();
     spool->most_bytes = options->most_bytes;
     spool->free_bytes_floor = options->free_bytes_floor;
     bool made = mkdir(directory, 0700) == 0 || errno == EEXIST;
@@ -51,6 +56,7 @@ struct evd_spool *evd_spool_open(const struct evd_spool_options *options, char r
 void evd_spool_close(struct evd_spool *spool) {
     if (spool == NULL) return;
     assert(atomic_load(&spool->held_bytes) == 0);
+    evd_reaper_close(spool->reaper);
     free(spool->directory);
     free(spool);
 }
@@ -100,7 +106,7 @@ void evd_spool_give_back(struct evd_spool *spool, struct evd_spooled *spooled) {
     if (spooled->bytes == NULL) return;
     (void)munmap(spooled->bytes, spooled->size_bytes);
     atomic_fetch_sub(&spool->held_bytes, spooled->size_bytes);
-    (void)close(spooled->file);
+    evd_reaper_take(spool->reaper, spooled->file);
     *spooled = (struct evd_spooled){.bytes = NULL};
 }
 

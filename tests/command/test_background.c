@@ -148,18 +148,27 @@ static void fill_derive(struct evd_call *call) {
     }
 }
 
-/* If nothing compacts them, the loop does not end and the test times out. */
-START_TEST(reads_stop_scanning_the_tombstones_of_folded_records) {
+/* If nothing removes them, the loop does not end and the test times out. */
+static void read_until_tombstones_are_gone(bool are_in_files) {
     uint64_t before;
+    char error[EVD_EMBEDDED_ERROR_BYTES];
     house_open(&house, 0);
     house_furnish(&house, 1, 1);
+    struct evd_database *database = &((struct evd_embedded *)house.store)->database;
     expect_success(administer(&(struct evd_command){EVD_JOB_COMMAND("Fill"), .derive = fill_derive}, NULL));
+    if (are_in_files) ck_assert(evd_database_flush(database, error));
     fold_all();
+    if (are_in_files) ck_assert(evd_database_flush(database, error));
     do {
-        before = evd_tombstones_skipped();
+        before = evd_tombstones_skipped().count;
         expect_progress(0, 0);
-    } while (evd_tombstones_skipped() > before);
+    } while (evd_tombstones_skipped().count > before);
     house_close(&house);
+}
+
+START_TEST(reads_stop_scanning_the_tombstones_of_folded_records) {
+    read_until_tombstones_are_gone(false);
+    if (getenv("EVIDENCED_TEST_STORE") == NULL) read_until_tombstones_are_gone(true);
 }
 END_TEST
 

@@ -11,6 +11,7 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/base/text.h"
 
+#include <assert.h>
 #include <dirent.h>
 #include <errno.h>
 
@@ -23,8 +24,9 @@ enum {
     BLOOM_BITS = 10,
     BUFFER_BYTES_PER_BUCKET = 512,
     CHEAP_TO_SORT_RECORDS = 10000,
-    DELETION_WINDOW = 1024,
-    DELETION_TRIGGER = 256,
+    BACKGROUND_BYTES_PER_SECOND = 128 << 20,
+    BURST_BYTES = 256 << 10,
+    FLUSHES_PER_COMPACTION = 10, /* turns at the rate limiter */
     FORMAT_TEXT_BYTES = 24,
     MOST_FAMILIES = 16,
 };
@@ -60,6 +62,21 @@ static rocksdb_block_based_table_options_t *table_new(rocksdb_cache_t *cache) {
     return table;
 }
 
+/* A sync of the log waits for whatever the disk is doing, so flushes and compactions write in short bursts. */
+static void limit_background_writes(rocksdb_options_t *options) {
+    char *error = NULL;
+    /* Closing a log frees what was allocated ahead, all at once. The C API has no setter for this. */
+    rocksdb_get_options_from_string(options, "allow_fallocate=false", options, &error);
+    assert(error == NULL);
+    rocksdb_ratelimiter_t *limiter = rocksdb_ratelimiter_create(
+        BACKGROUND_BYTES_PER_SECOND, INT64_C(1000000) * BURST_BYTES / BACKGROUND_BYTES_PER_SECOND,
+        FLUSHES_PER_COMPACTION);
+    rocksdb_options_set_ratelimiter(options, limiter);
+    rocksdb_ratelimiter_destroy(limiter);
+    rocksdb_options_set_writable_file_max_buffer_size(options, BURST_BYTES);
+    rocksdb_options_set_bytes_per_sync(options, BURST_BYTES);
+}
+
 void evd_database_options_init(struct evd_database_options *options, uint64_t write_buffer_bytes,
                                uint64_t block_cache_bytes) {
     uint64_t buffer_bytes = write_buffer_bytes / 4;
@@ -69,6 +86,7 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     rocksdb_block_based_options_set_filter_policy(options->records_table,
                                                   rocksdb_filterpolicy_create_bloom_full(BLOOM_BITS));
     options->all = options_new(index_buffer_bytes, options->table);
+    limit_background_writes(options->all);
     rocksdb_options_set_db_write_buffer_size(options->all, write_buffer_bytes); /* one budget for all families */
     rocksdb_options_set_max_total_wal_size(options->all, write_buffer_bytes);   /* bounds the time a start takes */
     rocksdb_options_set_max_background_jobs(options->all, BACKGROUND_JOBS);
@@ -83,7 +101,6 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     rocksdb_options_set_allow_concurrent_memtable_write(options->all, 0);    /* which it does not support */
     rocksdb_options_set_enable_write_thread_adaptive_yield(options->all, 0); /* a sync outlasts any spin */
     options->index = options_new(index_buffer_bytes, options->table);
-    rocksdb_options_add_compact_on_deletion_collector_factory(options->index, DELETION_WINDOW, DELETION_TRIGGER);
     options->write = rocksdb_writeoptions_create();
     rocksdb_writeoptions_set_sync(options->write, 1);
 }

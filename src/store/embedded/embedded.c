@@ -1,5 +1,6 @@
 #include "evidenced/store/embedded.h"
 
+#include "evidenced/base/reaper.h"
 #include "internal.h"
 
 #include "evidenced/base/limits.h"
@@ -75,6 +76,7 @@ static void embedded_free(struct evd_embedded *store) {
     evd_gate_done(&store->gate);
     evd_space_done(&store->space);
     evd_database_options_done(&store->options);
+    evd_reaper_close(store->reaper);
     free(store->directory);
     free(store);
 }
@@ -141,6 +143,8 @@ static struct evd_embedded *embedded_new(const struct evd_embedded_options *opti
 }
 
 static bool start_threads(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    store->reaper = evd_reaper_open(store->directory);
+    if (store->reaper == NULL) return EVD_REFUSE(ret_error, "The store's deletion thread cannot be started.");
     if (!evd_reclaim_open(store)) return EVD_REFUSE(ret_error, "The store's compaction thread cannot be started.");
     if (pthread_create(&store->recovery, NULL, evd_recovery_run, store) == 0) return true;
     evd_reclaim_close(store);

@@ -15,7 +15,8 @@
  *   backfill.c   builds new and changed indexes at open
  *   audit.c      compares indexes with records
  *   space.c      the space gate
- *   reclaim.c    the thread that returns the disk space of deleted files
+ *   reclaim.c    the thread that compacts what was deleted
+ *   tombstones.c notices scans that tombstones slow down
  *   backup.c     a copy of an open store, or of a closed one
  *   restore.c    a store made of such a copy, damaged ones too
  */
@@ -222,6 +223,8 @@ struct evd_reclaim {
         uint8_t in;
         uint64_t size_bytes; /* of large records that were deleted since the range was last compacted */
     } ranges[EVD_RECLAIM_RANGES];
+    uint8_t index_prefix[EVD_INDEX_KEY_BYTES]; /* of entries among which scans meet many tombstones */
+    size_t index_prefix_bytes;                 /* 0: none */
 };
 
 struct evd_embedded {
@@ -234,9 +237,10 @@ struct evd_embedded {
     struct evd_space space;
     struct evd_conflicts recent_writes;
     struct evd_reclaim reclaim;
+    struct evd_reaper *reaper; /* of the logs and tables that RocksDB deletes */
     pthread_t recovery;
     atomic_ullong commits, conflicts, unknown, recoveries, skipped_tombstones;
-    _Atomic int64_t next_flush_ms;             /* the earliest time of the next flush for tombstones */
+    _Atomic int64_t next_flush_ms;             /* the earliest time of the next removal of tombstones */
     char complaint[EVD_STORE_COMPLAINT_BYTES]; /* why it cannot be opened again; of the gate's mutex */
 };
 
@@ -249,11 +253,19 @@ void evd_reclaim_close(struct evd_embedded *store);
 /** Counts what these committed writes deleted. */
 void evd_reclaim_account(struct evd_reclaim *reclaim, const struct evd_write *writes, size_t count);
 
-/** The number of tombstones that this thread's iterators have stepped over so far. */
-uint64_t evd_tombstones_skipped(void);
+/** Has the thread compact the index entries with this prefix (copied). Replaces a request that it has not begun. */
+void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix, size_t prefix_bytes);
 
-/** Adds those of one scan, and may start a flush. Call inside the gate. */
-void evd_tombstones_account(struct evd_embedded *store, uint64_t skipped);
+/* What this thread's iterators have stepped over so far. */
+struct evd_tombstones {
+    uint64_t count, memtable_steps;
+};
+struct evd_tombstones evd_tombstones_skipped(void);
+
+/** After a scan of the index entries with this prefix (NULL: of records). May start their removal. Call inside the
+ * gate. */
+void evd_tombstones_account(struct evd_embedded *store, struct evd_tombstones before, const uint8_t *prefix,
+                            size_t prefix_bytes);
 
 /** Builds and drops indexes until they match the catalogue. On false, ret_error says why and the next call resumes. */
 bool evd_indexes_backfill(struct evd_embedded *store, const struct evd_embedded_options *options,

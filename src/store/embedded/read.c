@@ -146,7 +146,7 @@ static struct evd_store_result keys_find(struct evd_session *session, const stru
     rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)bounds.end, bounds.prefix_bytes);
     rocksdb_iterator_t *iterator =
         rocksdb_create_iterator_cf(session->store->database.base, options, session->store->database.families[family]);
-    uint64_t skipped_before = evd_tombstones_skipped();
+    struct evd_tombstones skipped_before = evd_tombstones_skipped();
     seek(iterator, &bounds, range);
     while (found < range->limit && next_key(iterator, &bounds, range, &ret_keys[found]))
         found++;
@@ -155,7 +155,8 @@ static struct evd_store_result keys_find(struct evd_session *session, const stru
     rocksdb_iter_destroy(iterator);
     rocksdb_readoptions_set_iterate_lower_bound(options, NULL, 0);
     rocksdb_readoptions_set_iterate_upper_bound(options, NULL, 0);
-    evd_tombstones_account(session->store, evd_tombstones_skipped() - skipped_before);
+    evd_tombstones_account(session->store, skipped_before, family == EVD_FAMILY_INDEX ? bounds.prefix : NULL,
+                           bounds.prefix_bytes);
     *ret_found = found;
     return result;
 }

@@ -4,8 +4,8 @@
  *
  * Commits count the deleted bytes per project and collection. Once deletions pause, a thread compacts each range of
  * which enough is garbage, so the bytes rewritten stay proportional to the bytes freed. The counts are in memory: what
- * a restart forgets is left to RocksDB. `mutex` guards the fields of evd_reclaim and is never held while RocksDB is
- * used.
+ * a restart forgets is left to RocksDB. The thread also compacts the index ranges that tombstones.c names. `mutex`
+ * guards the fields of evd_reclaim and is never held while RocksDB is used.
  */
 #include "internal.h"
 
@@ -42,10 +42,19 @@ void evd_reclaim_account(struct evd_reclaim *reclaim, const struct evd_write *wr
     }
 }
 
-/* Waits for deletions, and then for a pause in them. False: the store is closing. */
+void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix, size_t prefix_bytes) {
+    assert(prefix_bytes > 0 && prefix_bytes <= sizeof reclaim->index_prefix);
+    (void)pthread_mutex_lock(&reclaim->mutex);
+    memcpy(reclaim->index_prefix, prefix, prefix_bytes);
+    reclaim->index_prefix_bytes = prefix_bytes;
+    (void)pthread_cond_signal(&reclaim->changed);
+    (void)pthread_mutex_unlock(&reclaim->mutex);
+}
+
+/* Waits for an index range, or for deletions and then a pause in them. False: the store is closing. */
 static bool await_garbage(struct evd_reclaim *reclaim) {
     (void)pthread_mutex_lock(&reclaim->mutex);
-    while (!reclaim->has_new_garbage && !reclaim->closing)
+    while (!reclaim->has_new_garbage && reclaim->index_prefix_bytes == 0 && !reclaim->closing)
         (void)pthread_cond_wait(&reclaim->changed, &reclaim->mutex);
     while (reclaim->has_new_garbage && !reclaim->closing) {
         struct timespec until;
@@ -73,6 +82,15 @@ static bool should_compact(struct evd_embedded *store, const char *first, const 
     return is_worth_it && evd_space_look(&store->space) >= store->space.floor_bytes + needed_bytes;
 }
 
+static void compact_range(struct evd_embedded *store, enum evd_family family, const char *first, const char *last,
+                          size_t key_bytes) {
+    rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
+    rocksdb_compactoptions_set_exclusive_manual_compaction(options, 0);
+    rocksdb_compact_range_cf_opt(store->database.base, store->database.families[family], options, first, key_bytes,
+                                 last, key_bytes);
+    rocksdb_compactoptions_destroy(options);
+}
+
 /* Call inside the gate. False: the garbage stays. */
 static bool compact(struct evd_embedded *store, const struct evd_garbage *range) {
     struct evd_key key = {.project = range->project, .in = range->in};
@@ -83,11 +101,7 @@ static bool compact(struct evd_embedded *store, const struct evd_garbage *range)
     if (!should_compact(store, first, last, range->size_bytes)) return false;
     /* The write-ahead log holds the bytes until every family is flushed. The next commit reports a failing disk. */
     if (!evd_database_flush(&store->database, ignored)) return false;
-    rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
-    rocksdb_compactoptions_set_exclusive_manual_compaction(options, 0);
-    rocksdb_compact_range_cf_opt(store->database.base, store->database.families[EVD_FAMILY_RECORDS], options, first,
-                                 sizeof first, last, sizeof last);
-    rocksdb_compactoptions_destroy(options);
+    compact_range(store, EVD_FAMILY_RECORDS, first, last, sizeof first);
     return true;
 }
 
@@ -105,11 +119,27 @@ static void reclaim_range(struct evd_embedded *store, struct evd_garbage *entry)
     (void)pthread_mutex_unlock(&store->reclaim.mutex);
 }
 
+static void reclaim_index_range(struct evd_embedded *store) {
+    uint8_t first[EVD_INDEX_KEY_BYTES], end[EVD_INDEX_KEY_BYTES];
+    (void)pthread_mutex_lock(&store->reclaim.mutex);
+    size_t key_bytes = store->reclaim.index_prefix_bytes;
+    memcpy(first, store->reclaim.index_prefix, key_bytes);
+    store->reclaim.index_prefix_bytes = 0;
+    (void)pthread_mutex_unlock(&store->reclaim.mutex);
+    if (key_bytes == 0 || !evd_space_admits(&store->space, 0) || !evd_gate_enter(&store->gate, INT64_MAX)) return;
+    memcpy(end, first, key_bytes);
+    evd_key_successor(end, key_bytes);
+    compact_range(store, EVD_FAMILY_INDEX, (const char *)first, (const char *)end, key_bytes);
+    evd_gate_leave(&store->gate);
+}
+
 static void *reclaim_run(void *embedded) {
     struct evd_embedded *store = embedded;
-    while (await_garbage(&store->reclaim))
+    while (await_garbage(&store->reclaim)) {
+        reclaim_index_range(store);
         for (size_t i = 0; i < EVD_RECLAIM_RANGES; i++)
             reclaim_range(store, &store->reclaim.ranges[i]);
+    }
     return NULL;
 }
 
