@@ -45,6 +45,11 @@ void evd_crash_points_mute(bool muted) {
     is_muted = muted;
 }
 
+bool evd_crash_point_is_armed(void) {
+    (void)pthread_once(&chosen_once, choose);
+    return chosen >= 0;
+}
+
 void evd_crash_point_pass(enum evd_crash_point point) {
     if (is_muted) return;
     (void)pthread_once(&chosen_once, choose);

@@ -2,6 +2,7 @@
  * Putting the daemon together, in an order that lets probes answer while the store recovers, and taking it apart.
  */
 #include "daemon_private.h"
+#include "evidenced/base/crash.h"
 
 #include "daemon_integrity.h"
 
@@ -219,6 +220,7 @@ static void open_runtime(struct evd_daemon *daemon) {
     options.bulk.max_studies = (int64_t)number_of(daemon, EVD_CONFIG_BULK_MAX_STUDIES);
     options.bulk.disabled = options.bulk.max_studies == 0;
     options.bulk.ceiling_ms = (int64_t)number_of(daemon, EVD_CONFIG_BULK_CEILING_MINUTES) * 60000;
+    options.paces_background = !evd_crash_point_is_armed(); /* a test then counts steps of a known size */
     daemon->runtime = evd_runtime_open(&options);
     evd_watermark_load(daemon->runtime);
     evd_daemon_drive(daemon);

@@ -2,6 +2,7 @@
  * Sweeps: a phase's cursor over an index, with repeated passes.
  */
 #include "evidenced/operation/phase.h"
+#include "evidenced/runtime/pacing.h"
 #include "evidenced/runtime/writes.h"
 
 #include <assert.h>
@@ -34,7 +35,7 @@ void evd_sweep_read(struct evd_call *call, struct evd_phase_step *step, struct e
     const struct evd_sweep_cursor *cursor = step->operation->cursor;
     struct evd_value after[EVD_STORE_INDEX_PATHS] = {0};
     unsigned failures = call->attempts_charged + step->retries;
-    scan.limit >>= failures < MOST_HALVINGS ? failures : MOST_HALVINGS;
+    scan.limit = evd_call_batch_size(call, scan.limit) >> (failures < MOST_HALVINGS ? failures : MOST_HALVINGS);
     if (scan.limit == 0) scan.limit = 1;
     step->scan = scan;
     if (cursor != NULL && !evd_uuid_is_nil(cursor->after)) {

@@ -11,6 +11,7 @@
 #include "runtime/inflight.h"
 #include "runtime/lanes.h"
 #include "runtime/locking_hooks.h"
+#include "runtime/pacer.h"
 #include "runtime/queue.h"
 
 #include <pthread.h>
@@ -33,6 +34,11 @@ struct evd_runtime {
     struct evd_queue queue;
     size_t running;
     struct evd_call *waiting; /* for their due time, soonest first; linked by next_waiting */
+    struct evd_pacing {
+        struct evd_pacer pacer;
+        const struct evd_call *running; /* the paced attempt that began last, until it ends */
+        struct evd_call *first, *last;  /* parked since their due_ms; linked by next_waiting */
+    } pacing;
     pthread_t *workers, timer_thread;
     bool closing;
 };
@@ -100,6 +106,14 @@ _Noreturn void evd_attempt_settle_store(struct evd_call *call, enum evd_store_st
 
 /** Run one attempt on this thread. False: the call has its outcome. True: a definite conflict, to be run again. */
 bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call);
+
+/** Around each attempt. False: the call is parked, until `take` returns it. */
+bool evd_pacing_enter(struct evd_runtime *runtime, struct evd_call *call);
+void evd_pacing_leave(struct evd_runtime *runtime, const struct evd_call *call);
+
+/** The time until a parked call may begin (INT64_MAX: none is parked), and that call once it may (else NULL). */
+int64_t evd_pacing_wait_ms_locked(const struct evd_runtime *runtime);
+struct evd_call *evd_pacing_take_locked(struct evd_runtime *runtime);
 
 /** Parse and digest, once. False: the call has its outcome. */
 bool evd_call_prepare(struct evd_call *call);

@@ -233,8 +233,9 @@ static void post_next_part(struct evd_runtime *runtime, struct evd_call *call) {
     post_again(runtime, call, task_tries_again);
 }
 
-static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
+static void run_admitted(struct evd_runtime *runtime, struct evd_call *call) {
     if (now_ms(runtime) >= call->deadline_ms) {
+        evd_pacing_leave(runtime, call);
         finish_with(runtime, call, EVD_RETRYABLE_CONFLICT);
         return;
     }
@@ -245,12 +246,22 @@ static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
     evd_crash_points_mute(false);
     evd_locking_end_attempt(call);
     leave_registry(runtime, call);
+    evd_pacing_leave(runtime, call);
     if (again)
         retry(runtime, call);
     else if (call->parts.more && call->outcome.code == EVD_OK)
         post_next_part(runtime, call);
     else
         finish(runtime, call);
+}
+
+static void task_has_rested(struct evd_task *task) {
+    struct evd_call *call = call_of_task(task);
+    run_admitted(call->runtime, call);
+}
+
+static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
+    if (evd_pacing_enter(runtime, call)) run_admitted(runtime, call);
 }
 
 /* Lanes, in ascending order, so that no two calls wait for each other. */
@@ -303,7 +314,9 @@ static void post_due(struct evd_runtime *runtime, int64_t now) {
         evd_queue_add(&runtime->queue, &call->task, now);
         wake_worker(runtime);
     }
+    struct evd_call *rested = evd_pacing_take_locked(runtime);
     (void)pthread_mutex_unlock(&runtime->mutex);
+    if (rested != NULL) post_again(runtime, rested, task_has_rested);
 }
 
 void evd_runtime_tick(struct evd_runtime *runtime) {
@@ -324,7 +337,8 @@ static void *timer_main(void *self) {
     struct evd_runtime *runtime = self;
     (void)pthread_mutex_lock(&runtime->mutex);
     while (!runtime->closing) {
-        int64_t wait_ms = TICK_MS;
+        int64_t wait_ms = evd_pacing_wait_ms_locked(runtime);
+        if (wait_ms > TICK_MS) wait_ms = TICK_MS;
         if (runtime->waiting != NULL && runtime->waiting->due_ms - now_ms(runtime) < wait_ms)
             wait_ms = runtime->waiting->due_ms - now_ms(runtime);
         evd_condition_wait(&runtime->timer, &runtime->mutex, wait_ms);
@@ -430,7 +444,7 @@ static void stop_threads(struct evd_runtime *runtime) {
 void evd_runtime_close(struct evd_runtime *runtime) {
     if (runtime == NULL) return;
     stop_threads(runtime);
-    assert(runtime->waiting == NULL && runtime->queue.count == 0);
+    assert(runtime->waiting == NULL && runtime->pacing.first == NULL && runtime->queue.count == 0);
     evd_definition_cache_free(runtime->definitions);
     evd_inflight_free(runtime->in_flight);
     evd_lanes_free(runtime->lanes);

@@ -188,6 +188,18 @@ START_TEST(pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads) {
 }
 END_TEST
 
+START_TEST(a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study) {
+    begin();
+    house.paces_background = true;
+    house_restart(&house);
+    add_numbered(0, 40);
+    run_indexer();
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 0);
+    ck_assert_uint_eq(search("all", 50), 40);
+    end();
+}
+END_TEST
+
 START_TEST(the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss) {
     begin();
     add_numbered(0, 1);
@@ -209,4 +221,5 @@ END_TEST
 EVD_TEST_MAIN("commands: search", the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss,
               only_an_identifier_finds_a_merged_study, words_match_whatever_their_case_accents_and_markup,
               identifiers_come_first_and_corrections_show_at_once,
+              a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
               pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads)

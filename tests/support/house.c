@@ -32,6 +32,7 @@ static void start_runtime(struct house *house) {
                                           .fleet = house->fleet};
     options.is_lock_node = house->is_lock_node;
     options.has_restore_gate = house->has_restore_gate;
+    options.paces_background = house->paces_background;
     house->runtime = evd_runtime_open(&options);
 }
 

@@ -37,7 +37,9 @@ void evd_crash_point_pass(enum evd_crash_point point);
 #define EVD_CRASH_POINT(id) evd_crash_point_pass(EVD_CRASH_##id)
 /** While muted, this thread passes no crash point: background work must not use up the one a test chose. */
 void evd_crash_points_mute(bool muted);
+bool evd_crash_point_is_armed(void);
 #else
+#define evd_crash_point_is_armed()   false
 #define evd_crash_points_mute(muted) ((void)0)
 #define EVD_CRASH_POINT(id)          ((void)0)
 #endif

@@ -46,6 +46,7 @@ struct evd_runtime_options {
     const struct evd_runtime_fleet *fleet; /* borrowed; NULL: nobody else writes to the store */
     bool is_lock_node;                     /* locks and lanes follow the home map */
     bool has_restore_gate;                 /* restored projects are read-only until checked */
+    bool paces_background;                 /* see runtime/pacing.h */
     struct evd_bulk_limits bulk;
 };
 

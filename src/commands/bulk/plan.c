@@ -9,6 +9,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/runtime/pacing.h"
 #include "evidenced/workflow/study_rows.h"
 
 /* Whose data a decision or value of a patch is. */
@@ -173,7 +174,8 @@ static void read_studies(struct evd_call *call, struct evd_bulk_batch *batch) {
 /* Fewer rows when they hold many answers, or when the step has failed, as it may on very large studies. */
 static size_t batch_size(struct evd_call *call, const struct evd_bulk_chunk *chunk, size_t first) {
     static const size_t limits[] = {EVD_BULK_PLAN_BATCH, EVD_BULK_PLAN_BATCH / 20, 2};
-    size_t retries = evd_step_of(call)->retries, limit = limits[retries < 2 ? retries : 2], count = 0;
+    size_t retries = evd_step_of(call)->retries, count = 0;
+    size_t limit = evd_call_batch_size(call, limits[retries < 2 ? retries : 2]);
     for (size_t values = 0; count < limit && first + count < chunk->rows.count && values < EVD_EXTERNAL_VALUES / 2;
          count++)
         values += chunk->rows.items[first + count].patch->external.count;

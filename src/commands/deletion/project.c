@@ -6,6 +6,7 @@
 #include "commands/support.h"
 #include "evidenced/operation/phase.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/pacing.h"
 
 #include <assert.h>
 
@@ -57,7 +58,8 @@ static bool erase(struct evd_call *call, struct evd_phase_step *step) {
     struct evd_erasure_cursor *cursor = step->state;
     struct evd_project_deletion *deletion = EVD_CHANGE(call, project_deletion, erasure->deletion);
     unsigned failures = call->attempts_charged + step->retries;
-    size_t left = (size_t)ERASE_BATCH >> (failures < MOST_HALVINGS ? failures : MOST_HALVINGS);
+    size_t left =
+        evd_call_batch_size(call, (size_t)ERASE_BATCH >> (failures < MOST_HALVINGS ? failures : MOST_HALVINGS));
     while (left > 0 && cursor->collection < EVD_COLLECTION_OUTSIDE) {
         evd_collection in = (evd_collection)cursor->collection;
         size_t count = evd_type_of_collection(in) == NULL ? 0 : evd_writes_erase(call, in, left, &cursor->after);

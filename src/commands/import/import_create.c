@@ -35,14 +35,17 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     struct evd_import_file *file = &upload->file;
     struct evd_staging *staging = call->state;
     if (file->refusal.code != EVD_OK) return file->refusal;
-    if (!file->is_valid)
+    if (!file->is_valid) {
+        file->has_small_batches = evd_staging_wants_small_chunks(call, staging);
         evd_import_file_validate(call, file);
-    else if (upload->stored_by_part != 0 && upload->stored_by_part == call->parts.committed)
+    } else if (upload->stored_by_part != 0 && upload->stored_by_part == call->parts.committed) {
         evd_import_file_advance(call, file);
+    }
     upload->stored_by_part = 0;
     evd_call_evict_body(call);
     if (!file->is_valid || file->refusal.code != EVD_OK) return file->refusal;
     staging->size_bytes = (int64_t)file->staged_bytes;
+    staging->has_small_chunks = file->has_small_batches;
     return evd_staging_refuse(call, staging, file->batch.number);
 }
 

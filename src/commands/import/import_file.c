@@ -1,4 +1,5 @@
 #include "commands/import/import_file.h"
+#include "evidenced/runtime/pacing.h"
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/study_fields.h"
@@ -181,8 +182,9 @@ static void read_batch(struct evd_call *call, struct evd_import_file *file, int6
     evd_arena_reset(arena);
     file->batch = (struct evd_import_batch){.operation = call->made, .number = number};
     file->batch.rows.items = EVD_NEW_ARRAY(arena, struct evd_import_row, EVD_LIMIT_IMPORT_BATCH);
-    for (size_t bytes = 0;
-         file->has_row && bytes < EVD_LIMIT_IMPORT_BATCH_BYTES && file->batch.rows.count < EVD_LIMIT_IMPORT_BATCH;
+    size_t divisor = file->has_small_batches ? EVD_PACED_BATCH_DIVISOR : 1;
+    for (size_t bytes = 0; file->has_row && bytes < EVD_LIMIT_IMPORT_BATCH_BYTES / divisor &&
+                           file->batch.rows.count < EVD_LIMIT_IMPORT_BATCH / divisor;
          read_row(call, file)) {
         bytes += row_bytes(&file->row);
         add_row(arena, file);

@@ -21,6 +21,7 @@ struct evd_import_file {
     struct evd_references *reader;
     struct evd_reference_row row; /* read ahead */
     bool has_row, is_valid;
+    bool has_small_batches; /* set by the caller, until the file is valid */
     struct evd_outcome refusal;
     struct evd_errors row_errors;
     int64_t row_count;

@@ -2,9 +2,20 @@
 
 #include "evidenced/commands/plans.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/pacing.h"
 
-static struct evd_text digest_of(const struct evd_call *call) {
-    return (struct evd_text){(const char *)call->digest.bytes, sizeof call->digest.bytes};
+/* The stored digest covers the request and the chunk size. */
+static struct evd_sha256 digest_of(const struct evd_call *call, bool has_small_chunks) {
+    return has_small_chunks ? evd_sha256_of(call->digest.bytes, sizeof call->digest.bytes) : call->digest;
+}
+
+static bool is_same(const struct evd_call *call, const struct evd_staged_upload *upload, bool has_small_chunks) {
+    struct evd_sha256 digest = digest_of(call, has_small_chunks);
+    return evd_text_equal(upload->digest, (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes});
+}
+
+bool evd_staging_wants_small_chunks(const struct evd_call *call, const struct evd_staging *staging) {
+    return staging->own == NULL ? evd_call_is_paced(call) : is_same(call, staging->own, true);
 }
 
 void evd_staging_read(struct evd_call *call, struct evd_staging *staging) {
@@ -14,15 +25,21 @@ void evd_staging_read(struct evd_call *call, struct evd_staging *staging) {
 
 struct evd_outcome evd_staging_refuse(const struct evd_call *call, const struct evd_staging *staging, int64_t number) {
     const struct evd_staged_upload *own = staging->own;
-    if (own != NULL && (!evd_text_equal(own->digest, digest_of(call)) || own->size_bytes != staging->size_bytes))
+    if (own != NULL && is_same(call, own, !staging->has_small_chunks)) return evd_outcome_of(EVD_RETRYABLE_CONFLICT);
+    if (own != NULL && (!is_same(call, own, staging->has_small_chunks) || own->size_bytes != staging->size_bytes))
         return evd_outcome_of(EVD_COMMAND_DIGEST_MISMATCH);
     return evd_outcome_of(number > (own == NULL ? 0 : own->chunk_count) ? EVD_RETRYABLE_CONFLICT : EVD_OK);
 }
 
 void evd_staging_write(struct evd_call *call, const struct evd_staging *staging, const struct evd_type *type,
                        struct evd_record *chunk, int64_t number, bool is_last) {
+    struct evd_sha256 digest = digest_of(call, staging->has_small_chunks);
     struct evd_staged_upload upload = {
-        .base.id = call->made, .digest = digest_of(call), .size_bytes = staging->size_bytes, .collection = type->in};
+        .base.id = call->made,
+        .digest =
+            evd_text_copy(evd_call_arena(call), (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}),
+        .size_bytes = staging->size_bytes,
+        .collection = type->in};
     if (staging->own != NULL) upload = *staging->own;
     if (!is_last) evd_call_continue(call);
     if (number < upload.chunk_count) return; /* an earlier request stored it */

@@ -16,14 +16,18 @@ struct evd_staging {
     const struct evd_staged_upload *own;
     int64_t
         size_bytes; /* of all chunks, set by the command: a release that reads the file differently cannot resume it */
+    bool has_small_chunks; /* set by the command */
 };
 
 /** In read. Fetches. */
 void evd_staging_read(struct evd_call *call, struct evd_staging *staging);
 
+/** Should the file be cut into small chunks? Yes while the call is paced, but a resumed upload keeps its choice. */
+bool evd_staging_wants_small_chunks(const struct evd_call *call, const struct evd_staging *staging);
+
 /**
  * May chunk `number` be written? CommandDigestMismatch when the key began another upload; RetryableConflict when
- * earlier chunks were deleted as abandoned.
+ * earlier chunks were deleted as abandoned, or when a concurrent retry chose the other chunk size.
  */
 struct evd_outcome evd_staging_refuse(const struct evd_call *call, const struct evd_staging *staging, int64_t number);
 

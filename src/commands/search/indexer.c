@@ -2,6 +2,7 @@
 #include "evidenced/domain/search.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/job.h"
+#include "evidenced/runtime/pacing.h"
 #include "evidenced/workflow/search_queue.h"
 
 enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, QUIET_MS = 1000, MAX_DELAY_MS = 60000 };
@@ -11,7 +12,7 @@ struct indexing {
     const struct evd_search_backlog *backlog;
     const struct evd_study *studies[EVD_SEARCH_BATCH];
     const struct evd_search_entry *entries[EVD_SEARCH_BATCH];
-    size_t count;
+    size_t batch, count;
     bool has_work;
 };
 
@@ -30,7 +31,7 @@ static void read_backlog(struct evd_call *call, struct indexing *state) {
         call->now_ms - state->backlog->queued_at < MAX_DELAY_MS)
         return;
     state->has_work = true;
-    state->count = state->backlog->studies.count;
+    state->count = state->backlog->studies.count < state->batch ? state->backlog->studies.count : state->batch;
     for (size_t i = 0; i < state->count; i++) {
         EVD_WANT(call, STUDY, state->backlog->studies.items[i], &state->studies[i]);
         EVD_WANT(call, SEARCH_ENTRY, state->backlog->studies.items[i], &state->entries[i]);
@@ -39,14 +40,12 @@ static void read_backlog(struct evd_call *call, struct indexing *state) {
 
 static void read_older_studies(struct evd_call *call, struct indexing *state) {
     const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = state->backfill.after_key};
-    const struct evd_scan scan = {.index = EVD_INDEX_studies,
-                                  .after = &after,
-                                  .after_id = state->backfill.after_study,
-                                  .limit = EVD_SEARCH_BATCH};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_studies, .after = &after, .after_id = state->backfill.after_study, .limit = state->batch};
     const struct evd_study *const *found;
     evd_reader_scan(call, &scan, &found, &state->count);
     state->has_work = true;
-    state->backfill.is_done = state->count < EVD_SEARCH_BATCH;
+    state->backfill.is_done = state->count < state->batch;
     for (size_t i = 0; i < state->count; i++) {
         state->studies[i] = found[i];
         state->backfill.after_key = found[i]->random_key;
@@ -64,6 +63,8 @@ static void index_read(struct evd_call *call) {
     if (!state->backfill.has_abstracts)
         state->backfill = (struct evd_search_backfill){.base = state->backfill.base, .has_abstracts = true};
     state->backfill.base.id = call->ids.project;
+    /* Every word of a study is an index entry, so a paced batch is smaller still. */
+    state->batch = evd_call_batch_size(call, evd_call_batch_size(call, EVD_SEARCH_BATCH));
     state->backlog = backlog_end(call, false);
     if (state->backlog != NULL)
         read_backlog(call, state);
@@ -83,6 +84,16 @@ static void write_entry(struct evd_call *call, const struct evd_study *study, co
     EVD_PUT_RECORD(call, search_entry, &entry);
 }
 
+static void dequeue(struct evd_call *call, const struct evd_search_backlog *backlog, size_t count) {
+    struct evd_search_backlog *rest = EVD_CHANGE(call, search_backlog, backlog);
+    rest->studies.items += count;
+    rest->studies.count -= count;
+    if (rest->studies.count == 0)
+        EVD_DELETE_RECORD(call, search_backlog, backlog);
+    else
+        EVD_REPLACE_RECORD(call, search_backlog, rest);
+}
+
 static void index_derive(struct evd_call *call) {
     struct indexing *state = call->state;
     call->receipt = EVD_TEXT("{}");
@@ -90,7 +101,7 @@ static void index_derive(struct evd_call *call) {
     if (!state->has_work) return;
     /* Always written, so that a run on an older snapshot conflicts instead of storing outdated words. */
     EVD_PUT_RECORD(call, search_backfill, &state->backfill);
-    if (state->backlog != NULL) EVD_DELETE_RECORD(call, search_backlog, state->backlog);
+    if (state->backlog != NULL) dequeue(call, state->backlog, state->count);
     for (size_t i = 0; i < state->count; i++)
         write_entry(call, state->studies[i], state->entries[i]);
 }

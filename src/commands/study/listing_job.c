@@ -2,6 +2,7 @@
 #include "commands/support.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/job.h"
+#include "evidenced/runtime/pacing.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -15,7 +16,7 @@ struct listing_step {
     const struct evd_workflow *workflow;
     struct evd_listing_progress *progress;
     evd_uuid ids[MOST_STUDIES];
-    size_t count;
+    size_t batch, count;
     bool is_waiting; /* for a change that is too recent for the first pass */
     const struct evd_study *studies[MOST_STUDIES];
     const struct evd_study_listing *stored[MOST_STUDIES];
@@ -32,7 +33,7 @@ static void advance(struct evd_call *call, struct listing_step *step, enum evd_f
     struct evd_feed_cursor *final = evd_feed_cursor(step->progress, EVD_PASS_FINAL, feed);
     /* Most visits find nothing due, and one record shows that. */
     struct evd_feed_page page = evd_feed_read(call, feed, cursor, 1);
-    if (page.count > 0 && is_due(call, page.records[0], pass)) page = evd_feed_read(call, feed, cursor, BATCH);
+    if (page.count > 0 && is_due(call, page.records[0], pass)) page = evd_feed_read(call, feed, cursor, step->batch);
     for (size_t i = 0; i < page.count; i++) {
         const struct evd_record *record = page.records[i];
         if (!is_due(call, record, pass)) {
@@ -50,6 +51,7 @@ static void advance(struct evd_call *call, struct listing_step *step, enum evd_f
 
 static void update_read(struct evd_call *call) {
     struct listing_step *step = EVD_CALL_STATE(call, listing_step);
+    step->batch = evd_call_batch_size(call, BATCH);
     step->workflow = evd_workflow_read(call);
     step->progress = evd_listing_progress_read(call, step->workflow);
     for (enum evd_feed_pass pass = EVD_PASS_FIRST; pass <= EVD_PASS_FINAL && step->count == 0; pass++)
@@ -84,7 +86,7 @@ static void write_listing(struct evd_call *call, const struct listing_step *step
 static void update_derive(struct evd_call *call) {
     struct listing_step *step = call->state;
     call->receipt = EVD_TEXT("{}");
-    evd_job_run_of(call)->again = step->count >= BATCH;
+    evd_job_run_of(call)->again = step->count >= step->batch;
     if (step->count == 0 && !step->is_waiting) return;
     /* A run on an older snapshot conflicts here. While a change waits, the commit keeps the project from going idle. */
     EVD_PUT_RECORD(call, listing_progress, step->progress);
