@@ -1,8 +1,5 @@
 #include "evidenced/base/stamp.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 int64_t evd_stamp_ms(evd_stamp stamp) {
     return (int64_t)(stamp >> EVD_STAMP_COUNTER_BITS);
 }
@@ -15,8 +12,4 @@ bool evd_stamp_next(int64_t wall_ms, evd_stamp largest_read, int64_t max_ahead_m
     if (evd_stamp_ms(next) - wall_ms > max_ahead_ms) return false;
     *ret_stamp = next;
     return true;
-}
-
-void evd_stamp_format(evd_stamp stamp, char ret_text[EVD_STAMP_TEXT_BYTES + 1]) {
-    (void)snprintf(ret_text, EVD_STAMP_TEXT_BYTES + 1, "%" PRIu64, stamp);
 }

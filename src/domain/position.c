@@ -144,11 +144,6 @@ enum evd_position evd_position_for_profile(const struct evd_workflow *workflow, 
     return best_position(workflow, EVD_SLOT_PROFILE, profile, facts, arena);
 }
 
-bool evd_position_inclusion_counts(const struct evd_workflow *workflow, evd_uuid profile,
-                                   const struct evd_position_facts *facts, struct evd_arena *arena) {
-    return !facts->is_gone && chain_of(workflow, facts, profile, arena) == EVD_POSITION_OPEN;
-}
-
 enum evd_position evd_study_stage_position(const struct evd_stage_rules *rules, const struct evd_study *study,
                                            struct evd_arena *arena) {
     assert(rules->workflow != NULL);

@@ -59,10 +59,6 @@ enum evd_position evd_position_for_form(const struct evd_workflow *workflow, evd
 enum evd_position evd_position_for_profile(const struct evd_workflow *workflow, evd_uuid profile,
                                            const struct evd_position_facts *facts, struct evd_arena *arena);
 
-/** Does the profile include the study, which also passes the chain of a stage that uses it? Ignores retrieval. */
-bool evd_position_inclusion_counts(const struct evd_workflow *workflow, evd_uuid profile,
-                                   const struct evd_position_facts *facts, struct evd_arena *arena);
-
 /** evd_position_in_stage, evd_position_for_form and evd_position_for_profile of a stored study (NULL: gone). */
 enum evd_position evd_study_stage_position(const struct evd_stage_rules *rules, const struct evd_study *study,
                                            struct evd_arena *arena);

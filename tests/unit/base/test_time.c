@@ -62,12 +62,7 @@ START_TEST(stamps_increase_strictly_when_the_clock_stands_jumps_and_goes_back) {
 }
 END_TEST
 
-START_TEST(stamps_are_written_in_decimal) {
-    char text[EVD_STAMP_TEXT_BYTES + 1];
-    evd_stamp_format(0, text);
-    ck_assert_str_eq(text, "0");
-    evd_stamp_format(UINT64_MAX, text);
-    ck_assert_str_eq(text, "18446744073709551615");
+START_TEST(a_stamp_has_48_bits_of_milliseconds) {
     ck_assert_int_eq(evd_stamp_ms(UINT64_MAX), (INT64_C(1) << 48) - 1);
 }
 END_TEST
@@ -142,6 +137,6 @@ START_TEST(only_test_builds_take_a_clock_that_is_off) {
 END_TEST
 
 EVD_TEST_MAIN("base: stamps and time", a_stamp_comes_after_all_that_was_read_and_not_too_far_ahead_of_the_clock,
-              stamps_increase_strictly_when_the_clock_stands_jumps_and_goes_back, stamps_are_written_in_decimal,
+              stamps_increase_strictly_when_the_clock_stands_jumps_and_goes_back, a_stamp_has_48_bits_of_milliseconds,
               a_date_is_one_that_exists, times_are_written_in_utc_with_milliseconds_whatever_the_time_zone,
               the_hosts_clock_is_in_the_units_it_says, only_test_builds_take_a_clock_that_is_off)

@@ -45,11 +45,10 @@ static const struct {
     const char *stages, *included, *excluded, *opened;
     bool is_gone, is_not_retrieved, is_linked;
     const char *expected;
-    bool b_counts;
 } rows[] = {
     {CHAIN, .expected = "owwww"},
     {CHAIN, .included = "A", .expected = "oowow"},
-    {CHAIN, .included = "AB", .expected = "ooooo", .b_counts = true},
+    {CHAIN, .included = "AB", .expected = "ooooo"},
     {CHAIN, .included = "AB", .is_gone = true, .expected = "ggggg"},
     {CHAIN, .included = "A", .excluded = "B", .expected = "ooeoe"},
     {CHAIN, .included = "B", .excluded = "A", .expected = "oeeee"},
@@ -58,25 +57,25 @@ static const struct {
     {CHAIN, .excluded = "B", .expected = "owewe"},
     {CHAIN, .is_not_retrieved = true, .expected = "owwww"},
     {CHAIN, .included = "A", .is_not_retrieved = true, .expected = "orwrw"},
-    {CHAIN, .included = "AB", .is_not_retrieved = true, .expected = "orrrr", .b_counts = true},
-    {BATCHED, .included = "AB", .opened = "2", .expected = "onono", .b_counts = true},
-    {BATCHED, .included = "AB", .is_not_retrieved = true, .expected = "orrrr", .b_counts = true},
+    {CHAIN, .included = "AB", .is_not_retrieved = true, .expected = "orrrr"},
+    {BATCHED, .included = "AB", .opened = "2", .expected = "onono"},
+    {BATCHED, .included = "AB", .is_not_retrieved = true, .expected = "orrrr"},
     {BATCHED, .included = "B", .excluded = "A", .opened = "12", .expected = "oeeee"},
-    {TWO_WAYS, .included = "CB", .excluded = "A", .expected = "ooeoooo", .b_counts = true},
+    {TWO_WAYS, .included = "CB", .excluded = "A", .expected = "ooeoooo"},
     {TWO_WAYS, .included = "B", .excluded = "A", .expected = "ooewwww"},
     {TWO_WAYS, .included = "B", .excluded = "AC", .expected = "ooeeeee"},
     {"-Bf-", .expected = "oow"},
     {"-Bf-", .excluded = "B", .expected = "ooe"},
-    {"-Bf-", .included = "B", .expected = "ooo", .b_counts = true},
-    {"-Bf-", .included = "B", .is_not_retrieved = true, .expected = "oor", .b_counts = true},
+    {"-Bf-", .included = "B", .expected = "ooo"},
+    {"-Bf-", .included = "B", .is_not_retrieved = true, .expected = "oor"},
     {"--f- A-f-", .excluded = "A", .is_not_retrieved = true, .expected = "oeoo"},
-    {"B-f-", .included = "B", .expected = "ooo", .b_counts = true},
+    {"B-f-", .included = "B", .expected = "ooo"},
     {"-A--", .excluded = "A", .expected = "ooo"},
-    {CHAIN, .included = "AB", .is_linked = true, .expected = "oolol", .b_counts = true},
+    {CHAIN, .included = "AB", .is_linked = true, .expected = "oolol"},
     {CHAIN, .included = "A", .is_linked = true, .expected = "oowow"},
-    {"-Bf-", .included = "B", .is_linked = true, .expected = "ool", .b_counts = true},
+    {"-Bf-", .included = "B", .is_linked = true, .expected = "ool"},
     {CYCLE, .expected = "wwwww"},
-    {CYCLE, .included = "AB", .expected = "ooooo", .b_counts = true},
+    {CYCLE, .included = "AB", .expected = "ooooo"},
     {CYCLE, .included = "B", .excluded = "A", .expected = "eeeee"},
 };
 
@@ -98,8 +97,6 @@ START_TEST(the_first_row_that_applies_is_the_position) {
         found[workflow.count] = letters[evd_position_for_profile(&workflow, id_of('B'), &facts, &arena)];
         found[workflow.count + 1] = letters[evd_position_for_form(&workflow, id_of('f'), &facts, &arena)];
         ck_assert_msg(strcmp(found, rows[row].expected) == 0, "row %zu: %s", row, found);
-        ck_assert_msg(evd_position_inclusion_counts(&workflow, id_of('B'), &facts, &arena) == rows[row].b_counts,
-                      "row %zu", row);
     }
     evd_arena_done(&arena);
 }

@@ -124,7 +124,9 @@ static bool shows_member(const struct evd_field *field, const void *at, const js
     switch (field->kind) {
     case EVD_KIND_UUID: return shows_uuid(*(const evd_uuid *)at, json);
     case EVD_KIND_BOOLEAN: return json_is_boolean(json) && json_is_true(json) == *(const bool *)at;
-    case EVD_KIND_STAMP: evd_stamp_format(*(const evd_stamp *)at, text); return shows_text(evd_text_from(text), json);
+    case EVD_KIND_STAMP:
+        (void)snprintf(text, sizeof text, "%llu", (unsigned long long)*(const evd_stamp *)at);
+        return shows_text(evd_text_from(text), json);
     case EVD_KIND_TIME: evd_time_format(*(const int64_t *)at, text); return shows_text(evd_text_from(text), json);
     case EVD_KIND_NUMBER: return json_is_integer(json) && json_integer_value(json) == *(const int64_t *)at;
     case EVD_KIND_STRING: return shows_text(*(const struct evd_text *)at, json);
