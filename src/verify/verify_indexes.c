@@ -3,12 +3,18 @@
  */
 #include "verify/verify.h"
 
+enum { LISTED_KEYS = 65536 };
+
 bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *verification) {
     if (verification->audit.complete) return false;
+    evd_reader_fetch(call);
+    if (verification->audit.keys == NULL) {
+        verification->audit.keys = EVD_NEW_ARRAY(call->arena, struct evd_audit_key, LISTED_KEYS);
+        verification->audit.key_capacity = LISTED_KEYS;
+    }
     /* A copy, so that a retried attempt starts at the same position. */
     struct evd_index_audit *audit = evd_arena_copy(evd_call_arena(call), &verification->audit, sizeof *audit);
     call->state = audit;
-    evd_reader_fetch(call);
     evd_reader_audit_indexes(call, audit);
     verification->audit.complete = audit->complete && audit->mismatch_count == 0 && verification->sum.findings == 0;
     return !verification->audit.complete;

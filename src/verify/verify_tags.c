@@ -12,7 +12,7 @@ static void tags_read(struct evd_call *call, struct evd_verification *verificati
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_changed_tags, call->page.limit);
     if (page->count == 0) return;
     struct tags *tags = page->extra = EVD_NEW(evd_call_arena(call), struct tags);
-    const struct evd_scan members = {.all_of = EVD_IN_TAG_NAMES, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_scan members = {.index = EVD_INDEX_tag_names, .limit = EVD_LIMIT_PAGE_DEFAULT};
     tags->member_count = evd_reader_scan_all(call, members, &tags->members);
     tags->studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, page->count);
     for (size_t i = 0; i < page->count; i++)

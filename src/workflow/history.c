@@ -68,7 +68,7 @@ const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const 
 }
 
 size_t evd_deleted_since(struct evd_call *call, evd_stamp stamp, const struct evd_deleted_definition ***ret_deleted) {
-    const struct evd_scan scan = {.all_of = EVD_IN_DELETED_DEFINITION, .limit = USUAL_DELETIONS};
+    const struct evd_scan scan = {.index = EVD_INDEX_deleted_definitions, .limit = USUAL_DELETIONS};
     size_t all = evd_reader_scan_all(call, scan, ret_deleted), count = 0;
     for (size_t i = 0; i < all; i++)
         if ((*ret_deleted)[i]->base.stamp > stamp) (*ret_deleted)[count++] = (*ret_deleted)[i];

@@ -3,6 +3,7 @@
  */
 #include "embedded_suite.h"
 #include "evidenced/store/adapter.h"
+#include "store/embedded/internal.h"
 
 #include <signal.h>
 #include <sys/wait.h>
@@ -62,7 +63,8 @@ static size_t scanned(const struct evd_index *index, unsigned project) {
 
 static void expect_audit(unsigned project, size_t missing, size_t stale) {
     size_t found[2] = {0};
-    for (struct evd_index_audit audit = {0}; !audit.complete;) {
+    struct evd_audit_key keys[70]; /* so that most projects need several listings */
+    for (struct evd_index_audit audit = {.keys = keys, .key_capacity = 70}; !audit.complete;) {
         struct evd_txn *txn = begin();
         ck_assert_int_eq(evd_txn_audit_indexes(txn, key_in(THINGS, project, 0).project, &audit).status, EVD_STORE_OK);
         evd_txn_close(txn);
@@ -148,7 +150,37 @@ START_TEST(the_audit_reports_each_missing_and_stale_entry_of_a_project_once) {
 }
 END_TEST
 
+static uint64_t records_in_memtable(void) {
+    const struct evd_database *database = &((struct evd_embedded *)store)->database;
+    uint64_t count = 0;
+    ck_assert_int_eq(rocksdb_property_int_cf(database->base, database->families[EVD_FAMILY_RECORDS],
+                                             "rocksdb.num-entries-active-mem-table", &count),
+                     0);
+    return count;
+}
+
+START_TEST(the_audit_lists_records_once_and_flushes_nothing) {
+    enum { RECORDS = 10300 };
+    static struct evd_audit_key keys[RECORDS];
+    size_t pages = 0;
+    prepare();
+    open_with(indexes, 1);
+    insert(THINGS, 1, RECORDS);
+    for (struct evd_index_audit audit = {.keys = keys, .key_capacity = RECORDS}; !audit.complete; pages++) {
+        struct evd_txn *txn = begin();
+        ck_assert_int_eq(evd_txn_audit_indexes(txn, key_in(THINGS, 1, 0).project, &audit).status, EVD_STORE_OK);
+        evd_txn_close(txn);
+        ck_assert_uint_eq(audit.mismatch_count, 0);
+        ck_assert_uint_eq(audit.key_count, RECORDS);
+    }
+    ck_assert_uint_gt(pages, 10);
+    ck_assert_uint_eq(records_in_memtable(), RECORDS);
+    suite_close();
+}
+END_TEST
+
 EVD_TEST_MAIN("store: index backfill", a_new_index_covers_old_records_of_every_project_and_is_built_once,
               an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition,
               a_killed_build_resumes_at_its_last_checkpoint,
-              the_audit_reports_each_missing_and_stale_entry_of_a_project_once)
+              the_audit_reports_each_missing_and_stale_entry_of_a_project_once,
+              the_audit_lists_records_once_and_flushes_nothing)

@@ -14,13 +14,23 @@ struct evd_index_mismatch {
     bool missing; /* true: the record lacks an entry; false: an entry's record is gone or has other values */
 };
 
-/* Zero it to start. It may be copied, and carried from one transaction to the next. */
+struct evd_audit_key {
+    evd_uuid id;
+    evd_collection in;
+};
+
+/*
+ * To start, set `keys` and `key_capacity` and zero the rest. It may be copied, and carried from one transaction to the
+ * next. Listing records is costly, so the adapter lists as many at once as `keys` holds.
+ */
 struct evd_index_audit {
+    struct evd_audit_key *keys; /* borrowed; the adapter's to write */
+    size_t key_capacity;
     struct evd_index_mismatch mismatches[EVD_AUDIT_MISMATCHES]; /* found by the last call */
     size_t mismatch_count;
     bool complete;
     /* The adapter's position. */
-    size_t pass, cursor_bytes;
+    size_t pass, key_count, next_key, next_index, cursor_bytes;
     uint8_t cursor[EVD_AUDIT_CURSOR_BYTES];
 };
 

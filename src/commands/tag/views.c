@@ -76,7 +76,7 @@ struct project_tags_read {
 
 static void project_read(struct evd_call *call) {
     struct project_tags_read *state = EVD_CALL_STATE(call, project_tags_read);
-    const struct evd_scan scan = {.all_of = EVD_IN_TAG_NAMES, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_scan scan = {.index = EVD_INDEX_tag_names, .limit = EVD_LIMIT_PAGE_DEFAULT};
     evd_reader_fetch(call);
     state->count = evd_reader_scan_all(call, scan, &state->members);
 }

@@ -1,8 +1,13 @@
 /*
- * Compares a project's indexes with its records. Each index takes two passes: every record must have its entries, and
- * every entry must be one that its record produces.
+ * Compares a project's indexes with its records. Every record must have its entries (pass 0), and every entry must be
+ * one that its record produces (one more pass for each index).
+ *
+ * An iterator over records sorts their whole hash memtable. So one iterator lists the keys for many pages, and the
+ * pages read those records by key. A record that is written after the listing passed its key is not checked.
  */
 #include "internal.h"
+
+#include <assert.h>
 
 enum { PAGE_ITEMS = 1000, PREFIX_BYTES = EVD_INDEX_HEAD_BYTES /* also a record key's project and collection */ };
 
@@ -11,8 +16,9 @@ _Static_assert((int)EVD_INDEX_KEY_BYTES <= (int)EVD_AUDIT_CURSOR_BYTES, "the cur
 struct page {
     const struct evd_session *session;
     struct evd_index_audit *audit;
+    const struct evd_catalogue *catalogue;
+    evd_uuid project;
     const struct evd_index *index;
-    rocksdb_iterator_t *iterators[EVD_FAMILY_COUNT];
     struct evd_entries entries;
     size_t items;
     bool out_of_memory;
@@ -31,15 +37,19 @@ static char *get(struct page *page, enum evd_family family, const uint8_t *key, 
                           key_bytes, ret_bytes, &page->error);
 }
 
+static char *get_record(struct page *page, const struct evd_key *key, size_t *ret_bytes) {
+    uint8_t record_key[EVD_RECORD_KEY_BYTES];
+    evd_record_key_encode(key, record_key);
+    return get(page, EVD_FAMILY_RECORDS, record_key, sizeof record_key, ret_bytes);
+}
+
 static bool collect(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
     enum evd_entries_status status = evd_entries_of_index(&page->entries, page->index, key, document, size_bytes);
     page->out_of_memory = status == EVD_ENTRIES_NO_MEMORY;
     return status == EVD_ENTRIES_OK;
 }
 
-static bool record_has_entries(struct page *page, const struct evd_key *key, const rocksdb_iterator_t *at) {
-    size_t size_bytes = 0;
-    const char *document = rocksdb_iter_value(at, &size_bytes);
+static bool record_has_entries(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
     if (!collect(page, key, document, size_bytes)) return false;
     for (size_t i = 0; i < page->entries.count; i++) {
         const struct evd_entry *entry = &page->entries.entries[i];
@@ -51,10 +61,8 @@ static bool record_has_entries(struct page *page, const struct evd_key *key, con
 }
 
 static bool entry_has_record(struct page *page, const struct evd_key *key, const char *stored, size_t stored_bytes) {
-    uint8_t record_key[EVD_RECORD_KEY_BYTES];
     size_t size_bytes = 0;
-    evd_record_key_encode(key, record_key);
-    char *document = get(page, EVD_FAMILY_RECORDS, record_key, sizeof record_key, &size_bytes);
+    char *document = get_record(page, key, &size_bytes);
     bool readable = document != NULL && collect(page, key, document, size_bytes);
     rocksdb_free(document);
     for (size_t i = 0; readable && i < page->entries.count; i++) {
@@ -65,19 +73,93 @@ static bool entry_has_record(struct page *page, const struct evd_key *key, const
     return false;
 }
 
-/* Continues the current pass from the cursor. Leaves the cursor empty if the pass ends. */
-static void run_pass(struct page *page, evd_uuid project, enum evd_family family) {
+static void note_mismatch(const struct page *page, evd_uuid id, bool missing) {
+    page->audit->mismatches[page->audit->mismatch_count++] =
+        (struct evd_index_mismatch){.index = page->index, .id = id, .missing = missing};
+}
+
+static rocksdb_iterator_t *iterator_new(const struct page *page, enum evd_family family) {
+    const struct evd_database *database = &page->session->store->database;
+    return rocksdb_create_iterator_cf(database->base, page->session->read_options, database->families[family]);
+}
+
+static bool is_indexed(const struct evd_catalogue *catalogue, evd_collection in) {
+    for (size_t i = 0; i < catalogue->index_count; i++)
+        if (catalogue->indexes[i].on == in) return true;
+    return false;
+}
+
+/* Lists the collection from `start` on. If the keys do not fit, the cursor is the first one left out. */
+static void list_collection(struct page *page, rocksdb_iterator_t *at, struct evd_key start) {
     struct evd_index_audit *audit = page->audit;
-    struct evd_key key = {.project = project, .in = page->index->on};
-    bool over_records = family == EVD_FAMILY_RECORDS;
-    if (audit->cursor_bytes == 0) {
-        if (over_records)
-            evd_record_key_encode(&key, audit->cursor);
-        else
-            (void)evd_index_head_encode(page->index->number, project, audit->cursor);
-        audit->cursor_bytes = PREFIX_BYTES;
+    uint8_t bytes[EVD_RECORD_KEY_BYTES];
+    evd_record_key_encode(&start, bytes);
+    for (rocksdb_iter_seek(at, (const char *)bytes, sizeof bytes); rocksdb_iter_valid(at); rocksdb_iter_next(at)) {
+        size_t size_bytes = 0;
+        const char *stored = rocksdb_iter_key(at, &size_bytes);
+        if (size_bytes != sizeof bytes || memcmp(stored, bytes, PREFIX_BYTES) != 0) break;
+        if (audit->key_count == audit->key_capacity) {
+            audit->cursor_bytes = size_bytes;
+            memcpy(audit->cursor, stored, size_bytes);
+            break;
+        }
+        struct evd_audit_key *key = &audit->keys[audit->key_count++];
+        key->in = start.in;
+        memcpy(key->id.bytes, stored + PREFIX_BYTES, sizeof key->id);
     }
-    rocksdb_iterator_t *at = page->iterators[family];
+    rocksdb_iter_get_error(at, &page->error);
+}
+
+/* Leaves the cursor empty if these are the last keys. */
+static void list_records(struct page *page) {
+    struct evd_index_audit *audit = page->audit;
+    struct evd_key start = {.project = page->project};
+    if (audit->cursor_bytes > 0) (void)evd_record_key_decode(audit->cursor, audit->cursor_bytes, &start);
+    audit->key_count = audit->next_key = audit->cursor_bytes = 0;
+    rocksdb_iterator_t *at = iterator_new(page, EVD_FAMILY_RECORDS);
+    for (size_t in = start.in; in <= UINT8_MAX && audit->cursor_bytes == 0 && page->error == NULL; in++) {
+        start.in = (evd_collection)in;
+        if (is_indexed(page->catalogue, start.in)) list_collection(page, at, start);
+        start.id = evd_uuid_nil();
+    }
+    rocksdb_iter_destroy(at);
+}
+
+/* Checks the next listed record against each index of its collection, as far as the page allows. */
+static void check_record(struct page *page) {
+    struct evd_index_audit *audit = page->audit;
+    const struct evd_audit_key *listed = &audit->keys[audit->next_key];
+    const struct evd_key key = {.project = page->project, .id = listed->id, .in = listed->in};
+    size_t size_bytes = 0;
+    char *document = get_record(page, &key, &size_bytes); /* NULL: deleted since it was listed */
+    for (; audit->next_index < page->catalogue->index_count && may_continue(page); audit->next_index++) {
+        page->index = &page->catalogue->indexes[audit->next_index];
+        if (page->index->on != key.in) continue;
+        page->items++;
+        if (document != NULL && !record_has_entries(page, &key, document, size_bytes))
+            note_mismatch(page, key.id, true);
+    }
+    rocksdb_free(document);
+    if (audit->next_index < page->catalogue->index_count) return;
+    audit->next_index = 0;
+    audit->next_key++;
+}
+
+/* Only the start of a page lists keys, so that a retry from a copy of the audit finds the ones that it still needs. */
+static void check_records(struct page *page) {
+    struct evd_index_audit *audit = page->audit;
+    if (audit->next_key == audit->key_count) list_records(page);
+    while (audit->next_key < audit->key_count && may_continue(page))
+        check_record(page);
+    if (audit->next_key == audit->key_count && audit->cursor_bytes == 0) audit->pass++;
+}
+
+/* Continues the current index from the cursor. Leaves the cursor empty if the index ends. */
+static void check_index(struct page *page, rocksdb_iterator_t *at) {
+    struct evd_index_audit *audit = page->audit;
+    struct evd_key key = {.project = page->project, .in = page->index->on};
+    if (audit->cursor_bytes == 0)
+        audit->cursor_bytes = evd_index_head_encode(page->index->number, page->project, audit->cursor);
     rocksdb_iter_seek(at, (const char *)audit->cursor, audit->cursor_bytes);
     for (audit->cursor_bytes = 0; rocksdb_iter_valid(at); rocksdb_iter_next(at), page->items++) {
         size_t size_bytes = 0;
@@ -89,34 +171,33 @@ static void run_pass(struct page *page, evd_uuid project, enum evd_family family
             break;
         }
         memcpy(key.id.bytes, stored + size_bytes - sizeof key.id, sizeof key.id);
-        if (over_records ? record_has_entries(page, &key, at) : entry_has_record(page, &key, stored, size_bytes))
-            continue;
-        audit->mismatches[audit->mismatch_count++] =
-            (struct evd_index_mismatch){.index = page->index, .id = key.id, .missing = over_records};
+        if (!entry_has_record(page, &key, stored, size_bytes)) note_mismatch(page, key.id, false);
     }
-    rocksdb_iter_get_error(at, &page->error);
+    if (page->error == NULL) rocksdb_iter_get_error(at, &page->error);
+}
+
+static void check_indexes(struct page *page) {
+    struct evd_index_audit *audit = page->audit;
+    rocksdb_iterator_t *at = iterator_new(page, EVD_FAMILY_INDEX);
+    while (audit->pass <= page->catalogue->index_count && may_continue(page)) {
+        page->index = &page->catalogue->indexes[audit->pass - 1];
+        check_index(page, at);
+        if (audit->cursor_bytes == 0) audit->pass++;
+    }
+    rocksdb_iter_destroy(at);
 }
 
 struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid project,
                                                    struct evd_index_audit *audit) {
     struct evd_session *session = &((struct evd_embedded_txn *)txn)->session;
-    const struct evd_catalogue *catalogue = txn->store->catalogue;
-    struct page page = {.session = session, .audit = audit};
+    struct page page = {.session = session, .audit = audit, .catalogue = txn->store->catalogue, .project = project};
+    assert(audit->keys != NULL && audit->key_capacity > 0);
     if (session->store == NULL || evd_gate_is_poisoned(&session->store->gate))
         return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     evd_session_refresh(session);
-    const struct evd_database *database = &session->store->database;
-    page.iterators[EVD_FAMILY_RECORDS] = evd_records_iterator(session);
-    page.iterators[EVD_FAMILY_INDEX] =
-        rocksdb_create_iterator_cf(database->base, session->read_options, database->families[EVD_FAMILY_INDEX]);
-    while (audit->pass < 2 * catalogue->index_count && may_continue(&page)) {
-        page.index = &catalogue->indexes[audit->pass / 2];
-        run_pass(&page, project, audit->pass % 2 == 0 ? EVD_FAMILY_RECORDS : EVD_FAMILY_INDEX);
-        if (audit->cursor_bytes == 0) audit->pass++;
-    }
-    rocksdb_iter_destroy(page.iterators[EVD_FAMILY_RECORDS]);
-    rocksdb_iter_destroy(page.iterators[EVD_FAMILY_INDEX]);
-    audit->complete = audit->pass == 2 * catalogue->index_count;
+    if (audit->pass == 0) check_records(&page);
+    if (audit->pass > 0) check_indexes(&page);
+    audit->complete = audit->pass > page.catalogue->index_count;
     evd_entries_done(&page.entries);
     struct evd_store_result result = evd_read_error_result(page.error);
     return page.out_of_memory ? evd_store_status_result(EVD_STORE_UNAVAILABLE) : result;

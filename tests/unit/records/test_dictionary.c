@@ -164,6 +164,8 @@ static const struct {
     {134, EVD_IN_STUDY, {"stamp"}},
     {135, EVD_IN_STUDY_TAGS, {"stamp"}},
     {136, EVD_IN_CITATION, {"stamp"}},
+    {140, EVD_IN_DELETED_DEFINITION, {"stamp"}},
+    {141, EVD_IN_TAG_NAMES, {"stamp"}},
     {60, EVD_IN_CITATION, {"studyId", "addedAt", "place"}},
     {61, EVD_IN_STAGED_UPLOAD, {"updatedAt"}},
     {69, EVD_IN_DECISION, {"profileId", "authorId", "decidedAt"}},
