@@ -23842,7 +23842,7 @@ paths:
         - Reports
       summary: List the studies behind a count
       description: |-
-        In id order, with their current titles. Each page of the current flow counts the project again, so read long lists from a frozen report.
+        In id order, with their current titles. The first page counts the project, and later pages continue that count. After five minutes, or on another daemon, they continue in a new count.
 
         Needs the role `admin` or `reconciler`.
       parameters:

@@ -16,7 +16,7 @@ enum {
     KEY_WATCH_MS = 5000,
     WAITS_MS = 100,
     END_POLL_MS = 5,
-    CUT_MS = 20000,  /* then answers in pieces are cut off, so that the rest ends in time */
+    CUT_MS = 20000,  /* then answers in pieces and long reads are cut off, so that the rest ends in time */
     STOP_MS = 29000, /* then what is in flight is given up */
     STOP_S = 30,     /* then a signal ends it, whatever it hangs in */
     PROBES_MISSED = 3,
@@ -113,6 +113,7 @@ static size_t in_flight(const struct evd_daemon *daemon) {
 static void cut_streams(struct evd_daemon *daemon) {
     evd_http_server_cut_streams(daemon->servers[EVD_DOOR_API]);
     evd_http_server_cut_streams(daemon->servers[EVD_DOOR_CONTROL]);
+    if (daemon->runtime != NULL) evd_runtime_stop_long_reads(daemon->runtime);
 }
 
 static void on_end_poll(uv_timer_t *timer) {

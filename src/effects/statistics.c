@@ -87,6 +87,7 @@ void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *tota
 }
 
 struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_stage_rules *rules) {
+    evd_reader_begin_long(call);
     struct evd_stage_totals *totals = evd_totals_resume(NULL, rules, call->arena);
     while (!evd_totals_are_complete(totals)) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);

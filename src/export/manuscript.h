@@ -16,12 +16,8 @@ static inline struct evd_flow_time evd_manuscript_time(const struct evd_call *ca
     return (struct evd_flow_time){.studies = call->cut.stamp, .searches = is_earlier ? call->cut.stamp : UINT64_MAX};
 }
 
-/** For the first run's read: count the flow in the file's arena, which holds nothing yet. */
-static inline struct evd_flow_reads evd_manuscript_flow_read(struct evd_call *call,
-                                                             const struct evd_flow_rules *rules) {
-    struct evd_export_stream *stream = call->stream.carried;
-    return evd_flow_read_at(call, rules, evd_manuscript_time(call), &stream->part_arena);
-}
+/** For the first run's read: count the flow. The result is in the file's arena, which holds nothing yet. */
+struct evd_flow_reads evd_manuscript_flow_read(struct evd_call *call, const struct evd_flow_rules *rules);
 
 /** Did the previous version of the review leave nothing to report about the study's screening? False without one. */
 bool evd_manuscript_is_previous(const struct evd_flow_reads *counted, evd_uuid study);

@@ -7,6 +7,7 @@
 #include "evidenced/domain/link.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/formats/reference_write.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/manuscript.h"
 #include "export/study_labels.h"
@@ -56,6 +57,19 @@ static struct evd_flow_result classify(struct evd_call *call, const struct evd_f
 
 static int compare_entries(const void *study, const void *entry) {
     return memcmp(study, entry, sizeof(evd_uuid));
+}
+
+/* Only what later runs need is copied: the tally is large, and a slow download would hold it outside any share. */
+struct evd_flow_reads evd_manuscript_flow_read(struct evd_call *call, const struct evd_flow_rules *rules) {
+    struct evd_arena *arena = &((struct evd_export_stream *)call->stream.carried)->part_arena;
+    struct evd_flow_reads reads = evd_flow_read_at(call, rules, evd_manuscript_time(call));
+    if (reads.outcome.code != EVD_OK) return reads;
+    evd_arena_reset(arena);
+    struct evd_image flow = evd_bson_encode(&evd_type_flow, reads.flow, arena);
+    reads.flow = EVD_NEW(arena, struct evd_flow);
+    if (evd_bson_decode(&evd_type_flow, flow.bson, flow.size_bytes, arena, reads.flow) != EVD_DECODED) abort();
+    reads.entries = reads.previous_end_ms == 0 ? EVD_TEXT("") : evd_text_copy(arena, reads.entries);
+    return reads;
 }
 
 bool evd_manuscript_is_previous(const struct evd_flow_reads *counted, evd_uuid study) {

@@ -22,6 +22,7 @@
     X(QUEUED, "evidenced_queue_calls", "Requests waiting for a worker.")                                               \
     X(RUNNING, "evidenced_workers_busy", "Busy workers.")                                                              \
     X(PARKED, "evidenced_parked_calls", "Requests waiting in a study's lane.")                                         \
+    X(READS_WAITING, "evidenced_long_reads_waiting", "Reports and exports waiting for their share of the workers.")    \
     X(LANES, "evidenced_lanes", "Studies with a command in progress.")                                                 \
     X(ATTEMPTS, "evidenced_attempts_in_flight", "Command attempts in progress.")                                       \
     X(EXCHANGES, "evidenced_http_in_flight", "Requests in progress.")                                                  \
@@ -118,6 +119,7 @@ static double read_runtime(struct evd_runtime *runtime, enum source source) {
     if (source == SOURCE_QUEUED) return (double)now.queued;
     if (source == SOURCE_RUNNING) return (double)now.running;
     if (source == SOURCE_PARKED) return (double)now.parked;
+    if (source == SOURCE_READS_WAITING) return (double)now.reads_waiting;
     if (source == SOURCE_FILES_STORED) return (double)now.file_bytes_stored;
     if (source == SOURCE_FILES_FREED) return (double)now.file_bytes_freed;
     return (double)(source == SOURCE_LANES ? now.lanes : now.in_flight);
@@ -170,6 +172,7 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_QUEUED:
     case SOURCE_RUNNING:
     case SOURCE_PARKED:
+    case SOURCE_READS_WAITING:
     case SOURCE_LANES:
     case SOURCE_FILES_STORED:
     case SOURCE_FILES_FREED:

@@ -41,6 +41,11 @@ static struct evd_outcome outcome_of_store(enum evd_store_status status) {
 
 /* A snapshot that was lost is read again, as one that was overtaken. */
 _Noreturn void evd_attempt_settle_store(struct evd_call *call, enum evd_store_status status) {
+    static const struct evd_text too_slow =
+        EVD_TEXT_INIT("Reading this project took longer than the database keeps a snapshot. Try again, or ask the "
+                      "operator to raise MongoDB's minSnapshotHistoryWindowInSeconds.");
+    if (status == EVD_STORE_TOO_LARGE && call->long_read.is_open)
+        evd_attempt_settle(call, (struct evd_outcome){.code = EVD_STORE_IS_UNAVAILABLE, .detail = too_slow});
     call->conflicted = status == EVD_STORE_CONFLICT;
     evd_attempt_settle(call, outcome_of_store(status));
 }
@@ -59,7 +64,7 @@ static bool needs_no_membership(const struct evd_command *command) {
 }
 
 /* Named before the command's own reads, so that they come with its first fetch and cost no call of their own. */
-static void want_admission(struct evd_call *call) {
+void evd_attempt_want_admission(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     bool blind = EVD_CANARY(LEDGER_NOT_READ) || (EVD_CANARY(UNKNOWN_RUN_AGAIN) && call->attempts_charged > 0);
     if (is_ledgered(call)) {
@@ -245,7 +250,8 @@ static bool begin_writing(struct evd_call *call) {
     }
     call->writes = EVD_NEW(evd_call_arena(call), struct evd_writes);
     evd_stamp largest = EVD_CANARY(STAMP_OF_HOST_ONLY) ? 0 : call->reads->largest;
-    evd_stamp watermark = evd_watermark_get(call->runtime, call->now_ms);
+    evd_stamp watermark =
+        call->long_read.is_needed ? call->long_read.watermark : evd_watermark_get(call->runtime, call->now_ms);
     if (watermark > largest) largest = watermark;
     int64_t ahead_ms =
         is_of_fleet(call) ? INT64_MAX : EVD_LIMIT_CLOCK_AHEAD_MS; /* a host may be there with any clock */
@@ -319,9 +325,10 @@ static bool show(struct evd_call *call) {
 }
 
 static bool attempt(struct evd_call *call) {
-    want_admission(call);
+    evd_attempt_want_admission(call);
     if (call->command->read != NULL) call->command->read(call);
     evd_reader_fetch(call);
+    if (call->long_read.is_open) evd_long_read_end(call);
     EVD_CALL_CRASH_POINT(call, SNAPSHOT_READ);
     account_retry(call);
     if (call->command->commit == EVD_COMMIT_READ) return show(call);
@@ -344,7 +351,7 @@ void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
     *other = current;
 }
 
-static bool attempt_guarded(struct evd_call *call, struct evd_txn *txn) {
+static bool attempt_guarded(struct evd_call *call) {
     jmp_buf escape;
     call->parts.more = false;
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)
@@ -353,7 +360,7 @@ static bool attempt_guarded(struct evd_call *call, struct evd_txn *txn) {
     call->arena->escape = call->attempt_arena.escape = &escape;
     switch (setjmp(escape)) {
     case 0:
-        evd_reads_begin(call, txn, &escape);
+        evd_reads_begin(call, call->txn, &escape);
         call->conflicted = attempt(call);
         break;
     case EVD_JUMP_SETTLED: break;
@@ -372,16 +379,20 @@ static bool rests_on_reads(enum evd_outcome_code code) {
 }
 
 /* A refusal, a replayed receipt: none may be told that a failover could still take back. True: run again. */
-static bool must_read_again(struct evd_call *call, struct evd_txn *txn) {
-    if (!rests_on_reads(call->outcome.code)) return false;
-    struct evd_store_result result = evd_txn_confirm(txn);
+static bool must_read_again(struct evd_call *call) {
+    if (call->txn == NULL || !rests_on_reads(call->outcome.code)) return false;
+    struct evd_store_result result = evd_txn_confirm(call->txn);
     if (result.status != EVD_STORE_OK) call->outcome = outcome_of_store(result.status);
     return came_first(result.status);
 }
 
+static enum evd_read_kind read_kind_of(const struct evd_call *call) {
+    if (EVD_CANARY(READS_LATEST) && call->command->commit == EVD_COMMIT_READ) return EVD_READ_LATEST;
+    return call->long_read.is_open ? EVD_READ_LONG : EVD_READ_SNAPSHOT;
+}
+
 bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
     const struct evd_runtime_fleet *fleet = runtime->options.fleet;
-    struct evd_txn *txn = NULL;
     jmp_buf escape;
     evd_arena_reset(&call->attempt_arena);
     call->replayed = call->takes_nothing_away = false;
@@ -394,15 +405,16 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
         call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY);
         return false;
     }
-    bool latest = EVD_CANARY(READS_LATEST) && call->command->commit == EVD_COMMIT_READ;
-    struct evd_store_result opened = evd_txn_open(runtime->options.store, latest ? EVD_READ_LATEST : EVD_READ_SNAPSHOT,
-                                                  call->deadline_ms, &call->attempt_arena, &txn);
+    call->long_read.watermark = evd_watermark_get(runtime, call->now_ms);
+    struct evd_store_result opened =
+        evd_txn_open(runtime->options.store, read_kind_of(call), call->deadline_ms, &call->attempt_arena, &call->txn);
     if (opened.status != EVD_STORE_OK) {
         call->attempt_arena.escape = NULL;
         call->outcome = outcome_of_store(opened.status);
         return came_first(opened.status);
     }
-    bool again = attempt_guarded(call, txn) || must_read_again(call, txn);
-    evd_txn_close(txn);
+    bool again = attempt_guarded(call) || must_read_again(call);
+    evd_txn_close(call->txn);
+    call->txn = NULL;
     return again;
 }

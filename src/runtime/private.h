@@ -3,6 +3,7 @@
 #define EVIDENCED_SRC_RUNTIME_PRIVATE_H
 
 #include "evidenced/runtime/reader.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/runtime/watermark.h"
 #include "evidenced/runtime/writes.h"
@@ -13,6 +14,7 @@
 #include "runtime/locking_hooks.h"
 #include "runtime/pacer.h"
 #include "runtime/queue.h"
+#include "runtime/share.h"
 
 #include <pthread.h>
 
@@ -24,7 +26,9 @@ struct evd_runtime {
     struct evd_locks *locks;
     struct evd_inflight *in_flight;
     struct evd_definition_cache *definitions;
-    _Atomic bool is_gate_lifted;
+    struct evd_result_cache *results;
+    struct evd_share long_reads, read_steps;
+    _Atomic bool is_gate_lifted, stops_long_reads;
     _Atomic evd_stamp watermark;
     _Atomic int64_t last_commit_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
     _Atomic uint64_t file_bytes_stored, file_bytes_freed;
@@ -96,6 +100,15 @@ void evd_reads_begin(struct evd_call *call, struct evd_txn *txn, jmp_buf *escape
 void evd_reads_end(struct evd_call *call);
 
 const struct evd_read_entry *evd_reads_find(const struct evd_reads *reads, struct evd_key key);
+
+/** Names the records that admission needs. They come with the next fetch. */
+void evd_attempt_want_admission(struct evd_call *call);
+
+/** After a long read: moves the attempt to an ordinary transaction, and admits the caller again. */
+void evd_long_read_end(struct evd_call *call);
+
+/** Before each page of a read: ends the attempt if it is a long read and the process is stopping. */
+void evd_long_read_check(struct evd_call *call);
 
 /** After the first fetch: who is no member, and what was done before, ends the attempt here. */
 void evd_attempt_admit(struct evd_call *call);

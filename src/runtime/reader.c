@@ -221,6 +221,7 @@ size_t evd_reader_scan_all(struct evd_call *call, struct evd_scan scan, void *re
 
 struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call) {
     evd_reader_fetch(call);
+    evd_long_read_check(call);
     assert(call->reads->definition_count == 0); /* a jump releases only the innermost scope's */
     struct evd_reader_scope scope = {call->reads, evd_arena_mark(evd_call_arena(call))};
     evd_reads_begin(call, scope.outer->txn, scope.outer->escape);

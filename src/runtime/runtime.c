@@ -3,7 +3,8 @@
  *
  * A call moves  posted → (worker) prepared → in its lanes → attempts → done.  Where it cannot go on it is parked in a
  * list and its thread goes on to other work; whoever makes it able to go on posts its task again. The mutex guards
- * the queue and the waiting list only; lanes and the registry have their own; none is held while another is taken.
+ * the queue and the waiting list only; lanes, shares and the registry have their own; none is held while another is
+ * taken.
  */
 #include "evidenced/runtime/runtime.h"
 
@@ -228,26 +229,47 @@ static void leave_registry(struct evd_runtime *runtime, struct evd_call *call) {
 /* Goes to the back of the queue, so that other calls run in between. */
 static void post_next_part(struct evd_runtime *runtime, struct evd_call *call) {
     call->parts.committed++;
+    call->is_step = call->command->commit == EVD_COMMIT_READ;
+    call->long_read.is_needed = false;
     call->attempts_charged = call->attempts_free = 0;
     call->deadline_ms = now_ms(runtime) + call->parts.timeout_ms;
     post_again(runtime, call, task_tries_again);
 }
 
-static void run_admitted(struct evd_runtime *runtime, struct evd_call *call) {
-    if (now_ms(runtime) >= call->deadline_ms) {
-        evd_pacing_leave(runtime, call);
-        finish_with(runtime, call, EVD_RETRYABLE_CONFLICT);
-        return;
-    }
-    evd_inflight_enter(runtime->in_flight, call);
+/* NULL: the call may take any worker. */
+static struct evd_share *share_of(struct evd_runtime *runtime, const struct evd_call *call) {
+    if (call->long_read.is_needed) return &runtime->long_reads;
+    return call->is_step ? &runtime->read_steps : NULL;
+}
+
+/* True: a definite conflict. */
+static bool attempt_once(struct evd_runtime *runtime, struct evd_call *call) {
+    call->long_read.is_open = call->long_read.is_needed;
+    if (!call->long_read.is_open) evd_inflight_enter(runtime->in_flight, call);
     EVD_CALL_CRASH_POINT(call, ATTEMPT_REGISTERED);
     evd_crash_points_mute(call->is_background); /* for the points inside the store */
     bool again = evd_attempt_run(runtime, call);
     evd_crash_points_mute(false);
     evd_locking_end_attempt(call);
-    leave_registry(runtime, call);
+    if (!call->long_read.is_open) leave_registry(runtime, call);
+    return again;
+}
+
+static void task_has_slot(struct evd_task *task);
+
+/* The call has a slot in its share, if it needs one. */
+static void run_admitted(struct evd_runtime *runtime, struct evd_call *call) {
+    struct evd_share *share = share_of(runtime, call);
+    bool is_late = now_ms(runtime) >= call->deadline_ms, was_long = call->long_read.is_needed;
+    bool again = !is_late && attempt_once(runtime, call);
     evd_pacing_leave(runtime, call);
-    if (again)
+    struct evd_call *next = share == NULL ? NULL : evd_share_leave(share, call);
+    if (next != NULL) post_again(runtime, next, task_has_slot);
+    if (is_late)
+        finish_with(runtime, call, EVD_RETRYABLE_CONFLICT);
+    else if (call->long_read.is_needed && !was_long)
+        run_attempt(runtime, call);
+    else if (again)
         retry(runtime, call);
     else if (call->parts.more && call->outcome.code == EVD_OK)
         post_next_part(runtime, call);
@@ -255,13 +277,25 @@ static void run_admitted(struct evd_runtime *runtime, struct evd_call *call) {
         finish(runtime, call);
 }
 
-static void task_has_rested(struct evd_task *task) {
+static void task_has_slot(struct evd_task *task) {
     struct evd_call *call = call_of_task(task);
+    call->deadline_ms += now_ms(call->runtime) - call->parked_since_ms;
     run_admitted(call->runtime, call);
 }
 
+static void enter_share(struct evd_runtime *runtime, struct evd_call *call) {
+    struct evd_share *share = share_of(runtime, call);
+    if (share != NULL) call->parked_since_ms = now_ms(runtime);
+    if (share == NULL || evd_share_enter(share, call)) run_admitted(runtime, call);
+}
+
+static void task_has_rested(struct evd_task *task) {
+    struct evd_call *call = call_of_task(task);
+    enter_share(call->runtime, call);
+}
+
 static void run_attempt(struct evd_runtime *runtime, struct evd_call *call) {
-    if (evd_pacing_enter(runtime, call)) run_admitted(runtime, call);
+    if (evd_pacing_enter(runtime, call)) enter_share(runtime, call);
 }
 
 /* Lanes, in ascending order, so that no two calls wait for each other. */
@@ -282,6 +316,7 @@ void evd_runtime_start(struct evd_call *call) {
 
 void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
     call->runtime = runtime;
+    call->is_step = call->long_read.is_needed = false;
     call->parts = (struct evd_parts){.timeout_ms = call->deadline_ms - now_ms(runtime)};
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)
         evd_arena_init(&call->parts.arenas[i], EVD_LIMIT_CALL_ARENA_BYTES);
@@ -298,7 +333,8 @@ void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
 
 void evd_runtime_run_again(struct evd_runtime *runtime, struct evd_call *call) {
     assert(call->command->streamed && call->lane_count == 0 && call->stream.more);
-    call->stream.more = false;
+    call->stream.more = call->long_read.is_needed = false;
+    call->is_step = !call->command->endless && !call->command->sends_file; /* a reviewer is waiting for those */
     call->attempts_charged = call->attempts_free = 0; /* each piece has its own, however long the whole takes */
     run_attempt(runtime, call);
 }
@@ -322,6 +358,7 @@ static void post_due(struct evd_runtime *runtime, int64_t now) {
 void evd_runtime_tick(struct evd_runtime *runtime) {
     int64_t now = now_ms(runtime);
     post_due(runtime, now);
+    evd_result_cache_expire(runtime->results, now);
     evd_coordinator_tick(evd_locks_enter(runtime->locks));
     evd_locks_leave(runtime->locks);
     answer_waiting(evd_inflight_tick(runtime->in_flight, now));
@@ -404,6 +441,10 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     runtime->locks = evd_locks_new(options->clock);
     runtime->in_flight = evd_inflight_new();
     runtime->definitions = evd_definition_cache_new(EVD_DEFINITION_CACHE_BYTES);
+    runtime->results = evd_result_cache_new();
+    size_t slots = options->workers < EVD_LIMIT_WORKERS_PER_SHARE ? 1 : options->workers / EVD_LIMIT_WORKERS_PER_SHARE;
+    evd_share_init(&runtime->long_reads, slots);
+    evd_share_init(&runtime->read_steps, slots);
     (void)pthread_mutex_init(&runtime->mutex, NULL);
     (void)pthread_cond_init(&runtime->work, NULL);
     evd_condition_init(&runtime->timer);
@@ -425,6 +466,7 @@ void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures
     (void)pthread_mutex_unlock(&runtime->mutex);
     evd_lanes_figures(runtime->lanes, &ret_figures->lanes, &ret_figures->parked);
     ret_figures->in_flight = evd_inflight_count(runtime->in_flight);
+    ret_figures->reads_waiting = evd_share_waiting(&runtime->long_reads) + evd_share_waiting(&runtime->read_steps);
     ret_figures->file_bytes_stored = runtime->file_bytes_stored;
     ret_figures->file_bytes_freed = runtime->file_bytes_freed;
 }
@@ -446,6 +488,9 @@ void evd_runtime_close(struct evd_runtime *runtime) {
     stop_threads(runtime);
     assert(runtime->waiting == NULL && runtime->pacing.first == NULL && runtime->queue.count == 0);
     evd_definition_cache_free(runtime->definitions);
+    evd_result_cache_free(runtime->results);
+    evd_share_done(&runtime->long_reads);
+    evd_share_done(&runtime->read_steps);
     evd_inflight_free(runtime->in_flight);
     evd_lanes_free(runtime->lanes);
     evd_locks_free(runtime->locks);

@@ -87,6 +87,7 @@ struct evd_store_result evd_txn_open(struct evd_store *store, enum evd_read_kind
     struct evd_txn *txn = NULL;
     struct evd_store_result result = store->adapter->txn_open(store, kind, deadline_ms, arena, &txn);
     if (result.status != EVD_STORE_OK) return result;
+    if (kind == EVD_READ_LONG) deadline_ms = INT64_MAX;
     *txn = (struct evd_txn){
         .store = store, .phase = EVD_TXN_READING, .arena = arena, .kind = kind, .deadline_ms = deadline_ms};
     *ret_txn = txn;

@@ -147,9 +147,10 @@ static struct evd_outcome read_previous(struct walk *walk, int64_t *ret_end_ms) 
 }
 
 struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,
-                                       struct evd_flow_time time, struct evd_arena *arena) {
+                                       struct evd_flow_time time) {
     struct evd_flow_reads reads = {0};
-    struct walk walk = {.call = call, .rules = rules, .arena = arena, .time = time};
+    struct walk walk = {.call = call, .rules = rules, .arena = &call->parts.arenas[0], .time = time};
+    evd_reader_begin_long(call);
     evd_arena_reset(walk.arena);
     walk.arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
     walk.tally = evd_flow_tally_new(walk.arena);

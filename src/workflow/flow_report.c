@@ -7,6 +7,7 @@ struct evd_flow_reads evd_flow_report_read(struct evd_call *call, const struct e
     struct evd_flow_reads reads = {
         .outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT), .flow = report->flow, .report = report};
     struct evd_buffer entries;
+    if (report->chunk_count > 1) evd_reader_begin_long(call);
     evd_buffer_init(&entries, arena, EVD_KIB);
     for (int64_t i = 0; i < report->chunk_count; i++) {
         const struct evd_flow_chunk *chunk;

@@ -236,11 +236,32 @@ START_TEST(deleting_a_record_that_was_replaced_meanwhile_conflicts) {
 }
 END_TEST
 
+START_TEST(a_long_snapshot_sees_every_earlier_commit_and_no_later_one) {
+    struct evd_txn *txn;
+    suite_open();
+    struct evd_image first = IMAGE(.rank = 10);
+    ck_assert_int_eq(WRITE(inserting(thing_key(1), first)), EVD_STORE_OK);
+    ck_assert_int_eq(evd_txn_open(store, EVD_READ_LONG, evd_store_fixture_far(), &arena, &txn).status, EVD_STORE_OK);
+    ck_assert_uint_eq(get(txn, thing_key(2)).size_bytes, 0);
+    ck_assert_int_eq(WRITE(deleting(thing_key(1), first), inserting(thing_key(2), IMAGE(.rank = 20)),
+                           inserting(key_in(NOTES, 1, 1), IMAGE(.rank = 30))),
+                     EVD_STORE_OK);
+    const struct evd_key keys[] = {thing_key(1), thing_key(2), key_in(NOTES, 1, 1)};
+    struct evd_image images[3];
+    ck_assert_int_eq(evd_txn_get(txn, keys, 3, images).status, EVD_STORE_OK);
+    ck_assert_int_eq(rank_of(&images[0]), 10);
+    ck_assert_uint_eq(images[1].size_bytes + images[2].size_bytes, 0);
+    evd_txn_close(txn);
+    suite_close();
+}
+END_TEST
+
 EVD_TEST_MAIN("store: isolation", a_lost_update_is_impossible,
               a_deleted_and_recreated_record_conflicts_although_its_version_is_the_same, write_skew_stays_possible,
               a_write_of_a_key_that_was_read_conflicts_with_a_later_commit,
               writes_that_were_not_read_are_checked_among_those_that_were, a_phantom_does_not_conflict,
               reads_never_conflict, a_snapshot_sees_one_instant, a_transaction_does_not_see_later_commits,
               what_one_committed_the_next_transaction_reads, latest_reads_see_the_newest,
+              a_long_snapshot_sees_every_earlier_commit_and_no_later_one,
               an_insert_that_was_overtaken_conflicts_and_the_rerun_finds_the_duplicate,
               deleting_a_record_that_was_replaced_meanwhile_conflicts)

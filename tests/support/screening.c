@@ -109,11 +109,11 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_set_retrieval, 1, 14, screening_body(&evd_command_set_retrieval));
     step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'duplicates','count':1}"));
     step(run, &evd_command_list_external_steps, 0, 3, NULL);
-    step(run, &evd_command_get_flow, 0, 14, NULL);
-    step(run, &evd_command_get_flow_svg, 0, 14, NULL);
-    step(run, &evd_command_get_flow_csv, 0, 14, NULL);
-    step(run, &evd_command_list_flow_studies, 0, 14, NULL);
-    step(run, &evd_command_freeze_flow, 0, 18, json_of("{'name':'R'}"));
+    step(run, &evd_command_get_flow, 0, 22, NULL);
+    step(run, &evd_command_get_flow_svg, 0, 22, NULL);
+    step(run, &evd_command_get_flow_csv, 0, 22, NULL);
+    step(run, &evd_command_list_flow_studies, 0, 22, NULL);
+    step(run, &evd_command_freeze_flow, 0, 28, json_of("{'name':'R'}"));
     step(run, &evd_command_list_flow_reports, 0, 2, NULL);
     step(run, &evd_command_get_profile_agreement, 0, 15, NULL);
     step(run, &evd_command_get_form_agreement, 0, 15, NULL);
@@ -160,7 +160,7 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
     run.ids.study = first;
     step(&run, &evd_command_link_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
     step(&run, &evd_command_list_study_reports, 0, 7, NULL);
-    step(&run, &evd_command_list_link_suggestions, 0, 6, NULL);
+    step(&run, &evd_command_list_link_suggestions, 0, 12, NULL);
     step(&run, &evd_command_unlink_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
     run.ids.study = evd_uuid_nil();
     step(&run, &evd_command_get_ranking, 0, 7, NULL);
@@ -222,7 +222,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_search_studies, 2, 1, NULL); /* with a query: test_search.c */
     step(&run, &evd_command_stream_events, 2, 2, NULL);
     step(&run, &evd_command_create_stream_ticket, 2, 3, NULL);
-    step(&run, &evd_command_get_readiness, 0, 36, NULL);
+    step(&run, &evd_command_get_readiness, 0, 43, NULL);
     step(&run, &evd_command_set_statistics_mode, 0, 14, json_of("{'fold':true}"));
     reply_done(&run.last);
     return run.ids;

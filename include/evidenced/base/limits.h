@@ -39,6 +39,11 @@
 #define EVD_LIMIT_WRITES             36000 /* records of one commit */
 #define EVD_LIMIT_RECEIPT_BYTES      (2 * EVD_MIB)
 
+/* Long reads. */
+#define EVD_LIMIT_WORKERS_PER_SHARE  4 /* one in so many may run a long read, and as many a step of a paged read */
+#define EVD_LIMIT_RESULT_CACHE_BYTES (32 * EVD_MIB)
+#define EVD_LIMIT_RESULT_CACHE_MS    300000
+
 /* Definitions. */
 #define EVD_LIMIT_NAME_BYTES      400
 #define EVD_LIMIT_TEXT_BYTES      20000 /* one free text: help, notes, an answer, an abstract */

@@ -17,6 +17,7 @@ struct evd_link_mail;
 struct evd_sign_in_service;
 struct evd_runtime;
 struct evd_reads;
+struct evd_txn;
 struct evd_writes;
 
 /* The ids a path may name, as `{project}`. Append new ones: the order is part of the idempotency digest. */
@@ -95,6 +96,13 @@ struct evd_parts {
     uint64_t committed;
     int64_t timeout_ms; /* of each part */
     bool more;
+};
+
+/* See evd_reader_begin_long. */
+struct evd_long_read {
+    bool is_needed;      /* attempts begin on a long snapshot */
+    bool is_open;        /* this attempt is still on it, and not registered as in flight */
+    evd_stamp watermark; /* when it was taken */
 };
 
 /* Of the operation that a view shows: while it is under way the answer says when to ask again. */
@@ -185,6 +193,10 @@ struct evd_call {
     struct evd_invocation *outer; /* while a nested command runs: see evd_call_exchange */
     bool conflicted;              /* the attempt lost a race and is to be run again */
     struct evd_task task;         /* when it can go on again */
+    struct evd_txn *txn;          /* the attempt's */
+    struct evd_long_read long_read;
+    bool is_step;            /* a later piece or part of a read that goes through the project */
+    int64_t parked_since_ms; /* monotonic: in a share of the workers */
     evd_uuid lane_studies[EVD_COMMAND_LANES];
     size_t lane_count, lanes_held;
     struct evd_call *next_in_lane, *next_waiting;

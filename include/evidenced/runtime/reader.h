@@ -65,6 +65,14 @@ struct evd_reader_scope {
 struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call);
 void evd_reader_scope_end(struct evd_call *call, const struct evd_reader_scope *scope);
 
+/**
+ * Call before reading an amount that grows with the project, and after checking that the caller may. The first call
+ * does not return: the attempt starts again as a long read, when the project has a turn in the workers' share for
+ * those. The read hook then has one snapshot and no deadline, and may end holding no definition. A command may insert
+ * what it derives from a long read, but replace nothing.
+ */
+void evd_reader_begin_long(struct evd_call *call);
+
 struct evd_index_audit;
 
 /** Compares the next page of the project's indexes with its records; see store/audit.h. */

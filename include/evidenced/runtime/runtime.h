@@ -4,6 +4,9 @@
  * A worker prepares a call (parse, digest, lanes) and, when the call is first in its lanes, runs it. A call that is
  * not first is parked in the lane, without a worker; so is one that waits to try again. No worker ever waits for a
  * lane or for a back-off.
+ *
+ * Reads whose cost grows with the project run in two shares of the workers: one for long reads (evd_reader_begin_long)
+ * and one for the later steps of views in pieces or parts. The time parked there does not count against the deadline.
  */
 #ifndef EVIDENCED_RUNTIME_RUNTIME_H
 #define EVIDENCED_RUNTIME_RUNTIME_H
@@ -76,6 +79,9 @@ void evd_runtime_tick(struct evd_runtime *runtime);
 /** Pass true while no project awaits its check after a restore: commands then save a read. False at first. */
 void evd_runtime_lift_restore_gate(struct evd_runtime *runtime, bool lifted);
 
+/** For shutdown: from now on long reads end with Draining at their next page. */
+void evd_runtime_stop_long_reads(struct evd_runtime *runtime);
+
 /* For the fleet. */
 
 /** The store gave out this epoch, the last one this process knows of: attempts that begin from now on know of it too.
@@ -92,7 +98,7 @@ int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid p
 void evd_runtime_answer(struct evd_call *call, bool is_over);
 
 struct evd_runtime_figures {
-    size_t queued, running, parked, lanes, in_flight;
+    size_t queued, running, parked, lanes, in_flight, reads_waiting;
     uint64_t file_bytes_stored, file_bytes_freed; /* of chunk records, since the start */
 };
 void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures *ret_figures);

@@ -134,13 +134,15 @@ struct evd_store_result {
     struct evd_key key; /* CONFLICT, DUPLICATE, CORRUPT: the record, where the adapter can name it; else zero */
 };
 
-enum evd_read_kind { EVD_READ_SNAPSHOT, EVD_READ_LATEST };
+enum evd_read_kind { EVD_READ_SNAPSHOT, EVD_READ_LATEST, EVD_READ_LONG };
 
 #define EVD_STORE_RESULT __attribute__((warn_unused_result)) struct evd_store_result
 
 /**
  * Begin. SNAPSHOT: all reads see one instant, at the latest that of the first read, and commit conflicts with writes
- * after it. LATEST: each read sees the newest committed state; such a transaction cannot commit. deadline_ms:
+ * after it. LATEST: each read sees the newest committed state; such a transaction cannot commit. LONG: a snapshot
+ * that cannot commit and needs no confirmation. It outlasts the deadline and the store's limit on transactions; its
+ * reads give TOO_LARGE once the store has discarded that instant. deadline_ms:
  * monotonic; a store that is recovering may be waited for until then. arena: borrowed; holds everything the transaction
  * reads. CONFLICT: what was to be read from has just gone (a failover); run the whole command again.
  */
@@ -173,8 +175,8 @@ EVD_STORE_RESULT evd_txn_commit_again(struct evd_txn *txn, int64_t deadline_ms);
 /**
  * What this snapshot showed is there for good, so that an answer may rest on it: a store of several machines may show
  * what a failover still takes back, and waits here until it cannot. Ends the reads of a transaction that commits
- * nothing; after a commit, and for LATEST, which reads nothing else, it does nothing. CONFLICT: it is not certain; run
- * the whole command again.
+ * nothing; after a commit, and for LATEST and LONG, which read nothing else, it does nothing. CONFLICT: it is not
+ * certain; run the whole command again.
  */
 EVD_STORE_RESULT evd_txn_confirm(struct evd_txn *txn);
 

@@ -13,11 +13,11 @@ struct evd_flow_time {
 };
 
 /**
- * Count the whole project in the attempt's snapshot, as an update if the request names `previous`. The result is in
- * `arena`, which is reset first and must not be the attempt's. Malformed if `previous` is unknown or too late.
+ * Count the whole project in a long read, as an update if the request names `previous`. The result is in
+ * call->parts.arenas[0], so it does not outlast one run of a stream. Malformed if `previous` is unknown or too late.
  */
 struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,
-                                       struct evd_flow_time time, struct evd_arena *arena);
+                                       struct evd_flow_time time);
 
 /** Was the step recorded by then, and not yet corrected? If so, gives the time of its first version. Fetches. */
 bool evd_flow_step_is_current(struct evd_call *call, const struct evd_external_step *step, evd_stamp stamp,

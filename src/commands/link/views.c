@@ -101,6 +101,7 @@ static void suggestions_read(struct evd_call *call) {
     struct evd_link_suggestion_list *list = EVD_CALL_STATE(call, evd_link_suggestion_list);
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs)) return;
+    evd_reader_begin_long(call);
     struct evd_arena *arena = &call->parts.arenas[0];
     evd_arena_reset(arena);
     arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;

@@ -31,7 +31,7 @@ operations:
     tag: Reports
     summary: List the studies behind a count
     description: |
-      In id order, with their current titles. Each page of the current flow counts the project again, so read long lists from a frozen report.
+      In id order, with their current titles. The first page counts the project, and later pages continue that count. After five minutes, or on another daemon, they continue in a new count.
     query: {count: The count's key. The default is `new_reports`., part: Only the source or reason with this label.}
     response: {items: [{studyId: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5, title: Aspirin and early recurrence, records: 1}], next: null}
   FreezeFlow:

@@ -30,8 +30,7 @@ void evd_flow_read(struct evd_call *call) {
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs)) state->outcome = evd_outcome_of(EVD_REFUSED);
     if (state->outcome.code != EVD_OK) return;
-    *state = evd_flow_read_at(call, &rules, (struct evd_flow_time){.studies = as_of, .searches = as_of},
-                              &call->parts.arenas[0]);
+    *state = evd_flow_read_at(call, &rules, (struct evd_flow_time){.studies = as_of, .searches = as_of});
     if (state->outcome.code == EVD_OK && as_of != NOW) state->flow->as_of = evd_stamp_ms(as_of);
 }
 

@@ -2,6 +2,7 @@
 #include "commands/report/report.h"
 #include "commands/support.h"
 #include "evidenced/formats/flow_write.h"
+#include "evidenced/runtime/result_cache.h"
 
 static const struct evd_parameter report_parameter = {.name = "report", .kind = EVD_PARAMETER_UUID};
 static const struct evd_parameter count_parameter = {
@@ -85,66 +86,126 @@ const struct evd_command evd_command_get_flow_svg = {
 const struct evd_command evd_command_get_flow_csv = {FLOW_VIEW("GetFlowCsv", ".csv"),
                                                      .content_type = "text/csv; charset=utf-8", .derive = csv_derive};
 
-/* The studies behind a count. */
+/*
+ * The studies behind a count. The first page counts the flow and caches the whole list. A cursor names the flow by its
+ * digest and gives a position in that list. After a cache miss, the list continues by id in a new count.
+ */
+
+struct listed_study {
+    evd_uuid id;
+    int64_t records;
+};
 
 struct listing {
     struct evd_flow_reads reads; /* first, for evd_flow_refuse */
+    evd_uuid flow;
+    struct evd_text counted; /* the whole list; empty if the page came from the cache */
+    size_t first;            /* the page's position in the list */
+    const struct listed_study *items;
     struct evd_page_scan page;
-    struct evd_flow_study items[EVD_LIMIT_PAGE];
     const struct evd_record *studies[EVD_LIMIT_PAGE];
 };
 
-static const struct evd_page_order by_id;
+static const struct evd_page_order in_list = {.count = 2, .kinds = {EVD_VALUE_UUID, EVD_VALUE_I64}};
+static const struct evd_page_order by_id; /* cursors of release 0.2.0 */
 
 static struct evd_outcome studies_parse(struct evd_call *call) {
     struct evd_outcome outcome = flow_parse(call);
-    return outcome.code == EVD_OK ? evd_page_check(call, &by_id) : outcome;
+    if (outcome.code != EVD_OK || evd_page_check(call, &in_list).code == EVD_OK) return outcome;
+    return evd_page_check(call, &by_id);
 }
 
-static void select_page(struct evd_call *call, struct listing *state) {
-    const struct evd_flow_entry *entries = (const struct evd_flow_entry *)state->reads.entries.bytes;
+/* The count and the part that the request names. Without a part, the label's hash is zero. */
+static struct evd_flow_entry wanted_entry(const struct evd_call *call) {
     struct evd_argument count = evd_call_argument(call, &count_parameter),
                         part = evd_call_argument(call, &part_parameter);
     enum evd_flow_key key = count.count == 0 ? EVD_FLOW_NEW_REPORTS : (enum evd_flow_key)count.number;
-    struct evd_flow_entry wanted = {0};
-    struct evd_page_position after = {0};
-    struct evd_flow_study *item = NULL;
-    if (part.count > 0) wanted = evd_flow_entry_of(evd_uuid_nil(), key, part.texts[0]);
-    (void)evd_page_position(call, &by_id, &after);
-    for (size_t i = 0; i < state->reads.entries.size_bytes / sizeof *entries; i++) {
-        if (evd_uuid_compare(entries[i].study, after.id) <= 0 || !evd_flow_adds_to(entries[i].key, key)) continue;
-        if (part.count > 0 && memcmp(entries[i].label_hash, wanted.label_hash, sizeof wanted.label_hash) != 0) continue;
-        if (item == NULL || !evd_uuid_equal(item->study, entries[i].study)) {
-            state->page.more = state->page.count == call->page.limit;
-            if (state->page.more) return;
-            item = &state->items[state->page.count++];
-            item->study = entries[i].study;
-        }
-        item->records++;
+    if (part.count > 0) return evd_flow_entry_of(evd_uuid_nil(), key, part.texts[0]);
+    return (struct evd_flow_entry){.key = (uint8_t)key};
+}
+
+static evd_uuid list_id(const struct evd_call *call, evd_uuid flow) {
+    const struct evd_flow_entry wanted = wanted_entry(call);
+    const struct evd_text parts[] = {evd_uuid_part(&flow), {(const char *)&wanted, sizeof wanted}};
+    return evd_uuid_derive("flowStudies", parts, sizeof parts / sizeof *parts);
+}
+
+static struct evd_text select_studies(struct evd_call *call, struct evd_text packed) {
+    const struct evd_flow_entry *entries = (const struct evd_flow_entry *)packed.bytes, wanted = wanted_entry(call);
+    size_t entry_count = packed.size_bytes / sizeof *entries, count = 0;
+    struct listed_study *list = EVD_NEW_ARRAY(evd_call_arena(call), struct listed_study, entry_count + 1);
+    bool has_part = is_given(call, &part_parameter);
+    for (size_t i = 0; i < entry_count; i++) {
+        if (!evd_flow_adds_to(entries[i].key, wanted.key)) continue;
+        if (has_part && memcmp(entries[i].label_hash, wanted.label_hash, sizeof wanted.label_hash) != 0) continue;
+        if (count == 0 || !evd_uuid_equal(list[count - 1].id, entries[i].study)) list[count++].id = entries[i].study;
+        list[count - 1].records++;
     }
+    return (struct evd_text){(const char *)list, count * sizeof *list};
+}
+
+/* The page is the beginning of `items`. False if one of its studies is missing. */
+static bool read_page(struct evd_call *call, struct listing *state, const struct listed_study *items, size_t count) {
+    state->items = items;
+    state->page = (struct evd_page_scan){.order = &in_list,
+                                         .records = state->studies,
+                                         .count = count < call->page.limit ? count : call->page.limit,
+                                         .more = count > call->page.limit};
+    for (size_t i = 0; i < state->page.count; i++)
+        EVD_WANT(call, STUDY, items[i].id, &state->studies[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < state->page.count; i++)
+        if (state->studies[i] == NULL) return false;
+    return true;
+}
+
+static bool read_cached(struct evd_call *call, struct listing *state) {
+    const size_t item_bytes = sizeof(struct listed_study);
+    struct evd_page_position position;
+    if (!evd_page_position(call, &in_list, &position)) return false;
+    if (position.values[1].i64 < 0 || position.values[1].i64 > (int64_t)EVD_LIMIT_RESULT_CACHE_BYTES) return false;
+    state->flow = position.values[0].uuid;
+    state->first = (size_t)position.values[1].i64;
+    struct evd_text rest = evd_result_cache_get(call, list_id(call, state->flow), state->first * item_bytes,
+                                                (call->page.limit + 1) * item_bytes);
+    return rest.size_bytes > 0 &&
+           read_page(call, state, (const struct listed_study *)rest.bytes, rest.size_bytes / item_bytes);
+}
+
+static void read_counted(struct evd_call *call, struct listing *state) {
+    struct evd_page_position after = {0};
+    if (!evd_page_position(call, &in_list, &after)) (void)evd_page_position(call, &by_id, &after);
+    state->flow = evd_uuid_derive("flow", &state->reads.flow->studies_digest, 1);
+    state->counted = select_studies(call, state->reads.entries);
+    const struct listed_study *list = (const struct listed_study *)state->counted.bytes;
+    size_t count = state->counted.size_bytes / sizeof *list;
+    state->first = 0;
+    while (state->first < count && evd_uuid_compare(list[state->first].id, after.id) <= 0)
+        state->first++;
+    if (!read_page(call, state, list + state->first, count - state->first))
+        state->reads.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
 
 static void studies_read(struct evd_call *call) {
-    flow_read(call);
-    const struct evd_flow_reads *reads = call->state;
-    if (reads->outcome.code != EVD_OK) return;
     struct listing *state = EVD_CALL_STATE(call, listing);
-    state->reads = *reads;
-    state->page = (struct evd_page_scan){.order = &by_id, .records = state->studies};
-    select_page(call, state);
-    for (size_t i = 0; i < state->page.count; i++)
-        EVD_WANT(call, STUDY, state->items[i].study, &state->studies[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < state->page.count; i++)
-        if (state->studies[i] == NULL) state->reads.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    if (read_cached(call, state)) return;
+    flow_read(call);
+    state->reads = *(const struct evd_flow_reads *)call->state;
+    call->state = state;
+    if (state->reads.outcome.code == EVD_OK) read_counted(call, state);
 }
 
 static void studies_derive(struct evd_call *call) {
-    struct listing *state = call->state;
+    const struct listing *state = call->state;
+    struct evd_flow_study *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_flow_study, state->page.count);
     for (size_t i = 0; i < state->page.count; i++)
-        state->items[i].title = ((const struct evd_study *)state->studies[i])->title;
-    evd_view_page(call, &evd_type_flow_study_page, state->items, state->page.count,
-                  evd_page_next(call, &state->page, NULL));
+        items[i] = (struct evd_flow_study){.study = state->items[i].id,
+                                           .title = ((const struct evd_study *)state->studies[i])->title,
+                                           .records = state->items[i].records};
+    if (state->page.more) evd_result_cache_put(call, list_id(call, state->flow), state->counted);
+    const struct evd_value next[] = {{.kind = EVD_VALUE_UUID, .uuid = state->flow},
+                                     {.kind = EVD_VALUE_I64, .i64 = (int64_t)(state->first + state->page.count)}};
+    evd_view_page(call, &evd_type_flow_study_page, items, state->page.count, evd_page_next(call, &state->page, next));
 }
 
 const struct evd_command evd_command_list_flow_studies = {

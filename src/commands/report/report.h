@@ -15,7 +15,7 @@
 
 extern const struct evd_parameter evd_parameter_flow_as_of;
 
-/** A read hook that counts the whole project in the attempt's snapshot, and the refuse hook that goes with it. */
+/** A read hook that counts the whole project in a long read, and the refuse hook that goes with it. */
 void evd_flow_read(struct evd_call *call);
 struct evd_outcome evd_flow_refuse(struct evd_call *call);
 

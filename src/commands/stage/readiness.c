@@ -37,6 +37,7 @@ static void readiness_read(struct evd_call *call) {
     struct readiness *state = EVD_CALL_STATE(call, readiness);
     state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     if (state->rules == NULL || !evd_authority_has(call->membership, call->command->needs)) return;
+    evd_reader_begin_long(call);
     state->operation = (struct evd_operation){.dry_run = true, .result = &state->result};
     for (const struct evd_phase *phase = evd_plan_stage_completion.phases; phase->name != EVD_PHASE_APPLYING;)
         if (phase->name != EVD_PHASE_VERIFYING || check_batch(call, state, phase)) phase++;

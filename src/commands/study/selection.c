@@ -157,8 +157,10 @@ static struct evd_found_studies find_sorted(struct evd_call *call, const struct 
     /* A cursor names a study, so a scan of a tag must not stop at one whose tag the caller cannot see. */
     size_t enough = walk.count + limit + 1, examined = 0;
     bool more = true;
-    for (; more && walk.count < enough && (filter->by_tag || examined < MOST_EXAMINED); examined += per_scan)
+    for (; more && walk.count < enough && (filter->by_tag || examined < MOST_EXAMINED); examined += per_scan) {
+        if (examined >= MOST_EXAMINED) evd_reader_begin_long(call);
         more = match_indexed(call, &walk, per_scan);
+    }
     qsort(walk.matches, walk.count, sizeof *walk.matches, compare_places);
     while (more && walk.count > 0 && compare_places(&walk.matches[walk.count - 1], &walk.reached) > 0)
         walk.count--; /* recent studies beyond the scan belong to a later page */

@@ -9,7 +9,7 @@ bool evd_session_begin(struct evd_session *session, struct evd_embedded *store, 
     session->read_options = evd_read_options_new();
     session->kind = kind;
     if (kind == EVD_READ_LATEST) return true;
-    evd_conflicts_add_mark(&store->recent_writes, &session->mark);
+    if (kind == EVD_READ_SNAPSHOT) evd_conflicts_add_mark(&store->recent_writes, &session->mark);
     session->snapshot = rocksdb_create_snapshot(store->database.base);
     rocksdb_readoptions_set_snapshot(session->read_options, session->snapshot);
     return true;
@@ -40,7 +40,7 @@ static void let_go(struct evd_session *session) {
     evd_session_unpin(session);
     snapshot_drop(session);
     rocksdb_readoptions_destroy(session->read_options);
-    if (session->kind != EVD_READ_LATEST) evd_conflicts_remove_mark(&session->store->recent_writes, &session->mark);
+    if (session->kind == EVD_READ_SNAPSHOT) evd_conflicts_remove_mark(&session->store->recent_writes, &session->mark);
 }
 
 void evd_session_end(struct evd_session *session) {

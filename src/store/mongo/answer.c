@@ -5,6 +5,7 @@
 
 enum {
     WRITE_CONFLICT = 112,
+    SNAPSHOT_TOO_OLD = 239,
     TRANSACTION_TOO_LARGE = 257,
     TRANSACTION_TOO_LARGE_FOR_CACHE = 388,
     LOOKUP_TOO_LARGE = 4568,
@@ -64,6 +65,20 @@ enum evd_store_status evd_mongo_status_of_statement(struct evd_mongo *store, con
     if (is_too_large(error)) return EVD_STORE_TOO_LARGE;
     if (is_conflict(error)) return EVD_STORE_CONFLICT;
     return is_transient(reply) ? EVD_STORE_CONFLICT : EVD_STORE_UNAVAILABLE;
+}
+
+/* Outside a transaction, nobody labels the errors after which another attempt may succeed. */
+enum evd_store_status evd_mongo_status_of_long_read(enum evd_store_status status, const bson_error_t *error) {
+    static const uint32_t transient[] = {
+        91 /* ShutdownInProgress */,         189 /* PrimarySteppedDown */,
+        246 /* SnapshotUnavailable */,       10107 /* NotWritablePrimary */,
+        11600 /* InterruptedAtShutdown */,   11602 /* InterruptedDueToReplStateChange */,
+        13435 /* NotPrimaryNoSecondaryOk */, 13436 /* NotPrimaryOrSecondary */};
+    if (error->domain == MONGOC_ERROR_STREAM) return EVD_STORE_CONFLICT;
+    if (error->code == SNAPSHOT_TOO_OLD) return EVD_STORE_TOO_LARGE;
+    for (size_t i = 0; i < sizeof transient / sizeof *transient; i++)
+        if (error->code == transient[i]) return EVD_STORE_CONFLICT;
+    return status;
 }
 
 static bool has_write_concern_error(const bson_t *reply) {

@@ -240,6 +240,8 @@ void evd_mongo_complain(struct evd_mongo *store, const char *complaint);
  * may be empty. */
 enum evd_store_status evd_mongo_status_of_statement(struct evd_mongo *store, const bson_t *reply,
                                                     const bson_error_t *error);
+/** Corrects that status for a read of kind LONG. */
+enum evd_store_status evd_mongo_status_of_long_read(enum evd_store_status status, const bson_error_t *error);
 
 /** What a commit's answer means. committed: the driver's own verdict. */
 enum evd_store_status evd_mongo_status_of_commit(struct evd_mongo *store, bool committed, const bson_t *reply,

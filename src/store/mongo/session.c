@@ -50,17 +50,23 @@ static int64_t commit_ms(const struct evd_mongo *store, int64_t deadline_ms) {
 /*
  * A mongos takes its snapshot at the latest cluster time it has seen, which may precede a commit through another
  * mongos. listDatabases contacts every shard and needs no privilege, so the cluster time in its reply is at or after
- * every acknowledged commit. The causally consistent session then reads at that time or later, through any mongos.
+ * every acknowledged commit.
  */
-static bool advance_to_cluster_time(struct evd_mongo_txn *txn, struct evd_mongo *store, int64_t deadline_ms) {
+static bool contact_shards(const struct evd_mongo_txn *txn, struct evd_mongo *store, int64_t deadline_ms) {
     bson_t *command = BCON_NEW("listDatabases", BCON_INT32(1), "nameOnly", BCON_BOOL(true), "maxTimeMS",
                                BCON_INT64(evd_mongo_patience_ms(store, deadline_ms)));
     bson_error_t error;
-    bson_iter_t time;
-    uint32_t seconds, increment;
     bool done = mongoc_client_command_with_opts(txn->client, "admin", command, NULL, &txn->options, NULL, &error);
     bson_destroy(command);
     if (!done) evd_mongo_complain(store, error.message);
+    return done;
+}
+
+/* The causally consistent session then reads at that time or later, through any mongos. */
+static bool advance_to_cluster_time(struct evd_mongo_txn *txn, struct evd_mongo *store, int64_t deadline_ms) {
+    bson_iter_t time;
+    uint32_t seconds, increment;
+    bool done = contact_shards(txn, store, deadline_ms);
     const bson_t *cluster_time = mongoc_client_session_get_cluster_time(txn->session);
     if (!done || cluster_time == NULL || !bson_iter_init_find(&time, cluster_time, "clusterTime")) return false;
     bson_iter_timestamp(&time, &seconds, &increment);
@@ -80,6 +86,20 @@ static bool begin_snapshot(struct evd_mongo_txn *txn, struct evd_mongo *store, i
     return has_begun;
 }
 
+/*
+ * A snapshot session reads at the majority-committed time of its first read, without a transaction. It allows no other
+ * commands, so a sharded cluster is asked for its time outside it; the driver passes that time on to every mongos.
+ */
+static bool begin_long(struct evd_mongo_txn *txn, struct evd_mongo *store, int64_t deadline_ms) {
+    bson_error_t error;
+    if (store->is_sharded && !contact_shards(txn, store, deadline_ms)) return false;
+    mongoc_session_opt_t *options = mongoc_session_opts_new();
+    mongoc_session_opts_set_snapshot(options, true);
+    txn->session = mongoc_client_start_session(txn->client, options, &error);
+    mongoc_session_opts_destroy(options);
+    return txn->session != NULL && mongoc_client_session_append(txn->session, &txn->options, &error);
+}
+
 /* What a majority has: it stays, whatever fails. */
 static bool begin_latest(struct evd_mongo_txn *txn) {
     mongoc_read_concern_t *majority = mongoc_read_concern_new();
@@ -87,6 +107,15 @@ static bool begin_latest(struct evd_mongo_txn *txn) {
                 mongoc_read_concern_append(majority, &txn->options);
     mongoc_read_concern_destroy(majority);
     return fine;
+}
+
+static bool begin(struct evd_mongo_txn *txn, struct evd_mongo *store, enum evd_read_kind kind, int64_t deadline_ms) {
+    switch (kind) {
+    case EVD_READ_SNAPSHOT: return begin_snapshot(txn, store, deadline_ms);
+    case EVD_READ_LATEST: return begin_latest(txn);
+    case EVD_READ_LONG: return begin_long(txn, store, deadline_ms);
+    }
+    abort();
 }
 
 static void let_go(struct evd_mongo_txn *txn, const struct evd_mongo *store) {
@@ -117,7 +146,7 @@ struct evd_store_result evd_mongo_txn_open(struct evd_store *base, enum evd_read
     txn->client = mongoc_client_pool_pop(store->pool); /* waits no longer than for a message */
     enum evd_store_status status = EVD_STORE_UNAVAILABLE;
     if (txn->client != NULL && evd_mongo_await_primary(store, txn->client, deadline_ms)) {
-        bool has_begun = kind == EVD_READ_SNAPSHOT ? begin_snapshot(txn, store, deadline_ms) : begin_latest(txn);
+        bool has_begun = begin(txn, store, kind, deadline_ms);
         status = has_begun ? EVD_STORE_OK : EVD_STORE_CONFLICT; /* the primary has just gone */
     }
     if (status == EVD_STORE_OK)
@@ -167,6 +196,7 @@ enum evd_store_status evd_mongo_found_all(struct evd_mongo_txn *txn) {
     enum evd_store_status status = EVD_STORE_OK;
     if (mongoc_cursor_error_document(txn->cursor, &error, &reply)) {
         status = evd_mongo_status_of_statement(store, reply == NULL ? &nothing : reply, &error);
+        if (txn->base.kind == EVD_READ_LONG) status = evd_mongo_status_of_long_read(status, &error);
         if (evd_mongo_mend(store, txn->client, &error)) status = EVD_STORE_CONFLICT;
     }
     mongoc_cursor_destroy(txn->cursor);

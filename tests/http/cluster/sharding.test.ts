@@ -56,4 +56,16 @@ test('a sharded cluster', { skip: skipWithout('mongos') }, async suite => {
       assert.equal((await review.admin.get(`${review.path}/studies/${review.studies.at(-1)!}`)).status, 200);
     }
   });
+
+  await suite.test('a flow counts what the other router has just acknowledged', async () => {
+    for (let turn = 0; turn < 10; turn++) {
+      review.admin.moveTo(daemons[0]!);
+      await review.addStudies([{ title: `Counted ${turn}` }]);
+      review.admin.moveTo(daemons[1]!);
+      const counted = await review.admin.get(`${review.path}/prisma`);
+      assert.equal(counted.status, 200, counted.text);
+      const { n } = counted.json.flow.counts.find(({ key }: { key: string }) => key === 'database_results');
+      assert.equal(n, review.studies.length);
+    }
+  });
 });
