@@ -12,7 +12,7 @@ STORE         ?= embedded
 
 .PHONY: bench
 
-bench-on-mongodb = $(ON_MONGODB)
+bench-on-mongodb = MONGODB_SNAPSHOT_SECONDS=$${MONGODB_SNAPSHOT_SECONDS:-300} $(ON_MONGODB)
 
 ## make bench           measure against the baselines; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
 bench: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)

@@ -388,6 +388,9 @@ struct bench_saves bench_savers_run(const struct bench_setting *setting, const s
 /** Measure the files rows, on a daemon of their own. */
 void bench_files(const struct bench_setting *setting);
 
+/** Measure the report rows, on a daemon of their own. */
+void bench_long_reads(const struct bench_setting *setting);
+
 /** Measure the import-scale rows, on a daemon of their own. */
 void bench_import_scale(const struct bench_setting *setting);
 

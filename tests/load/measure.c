@@ -297,6 +297,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_streams(setting);
     bench_import_scale(setting);
     bench_files(setting);
+    bench_long_reads(setting);
     bench_export_scale(setting);
     return true;
 }
