@@ -1,6 +1,7 @@
 #include "../support/behind.h"
 #include "../support/extraction.h"
 #include "../support/imports.h"
+#include "evidenced/workflow/indexing.h"
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/search.h"
@@ -20,9 +21,11 @@ static void count_entries(void *self, const char *call, evd_collection in, size_
     if (in == EVD_IN_SEARCH_ENTRY) entries_read += records;
 }
 
-static void run_job(const struct evd_job *periodic, int64_t after_ms) {
+/* Returns the number of runs in the round. */
+static unsigned run_job(const struct evd_job *periodic, int64_t after_ms) {
+    unsigned runs = 0;
     house.clock.wall_ms += after_ms;
-    for (struct evd_job_run run = {.again = true}; run.again;) {
+    for (struct evd_job_run run = {.again = true}; run.again; runs++) {
         struct asked *job = asked_new(&house, periodic->command, ids, house.admin, command_id(0), NULL);
         asked_call(job)->request = &run;
         asked_go(job);
@@ -30,6 +33,7 @@ static void run_job(const struct evd_job *periodic, int64_t after_ms) {
         ck_assert_int_eq(reply.code, EVD_OK);
         reply_done(&reply);
     }
+    return runs;
 }
 
 static void run_indexer(void) {
@@ -200,6 +204,20 @@ START_TEST(a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study) {
 }
 END_TEST
 
+START_TEST(indexing_takes_one_batch_a_round_during_the_first_minute_of_an_operation) {
+    begin();
+    add_numbered(0, 301);
+    post(&evd_command_find_duplicates, json_of("{}"));
+    run_indexer();
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 3);
+    ck_assert_uint_eq(run_job(&evd_job_update_listings, 1000), 1);
+    run_job(&evd_job_index_studies, EVD_INDEXING_DELAY_MS);
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 0);
+    ck_assert_uint_gt(run_job(&evd_job_update_listings, 0), 1);
+    end();
+}
+END_TEST
+
 START_TEST(the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss) {
     begin();
     add_numbered(0, 1);
@@ -221,5 +239,6 @@ END_TEST
 EVD_TEST_MAIN("commands: search", the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss,
               only_an_identifier_finds_a_merged_study, words_match_whatever_their_case_accents_and_markup,
               identifiers_come_first_and_corrections_show_at_once,
+              indexing_takes_one_batch_a_round_during_the_first_minute_of_an_operation,
               a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
               pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads)

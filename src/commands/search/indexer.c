@@ -3,9 +3,10 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
+#include "evidenced/workflow/indexing.h"
 #include "evidenced/workflow/search_queue.h"
 
-enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, QUIET_MS = 1000, MAX_DELAY_MS = 60000 };
+enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, QUIET_MS = 1000 };
 
 struct indexing {
     struct evd_search_backfill backfill;
@@ -13,7 +14,7 @@ struct indexing {
     const struct evd_study *studies[EVD_SEARCH_BATCH];
     const struct evd_search_entry *entries[EVD_SEARCH_BATCH];
     size_t batch, count;
-    bool has_work;
+    bool has_work, goes_on;
 };
 
 static const struct evd_search_backlog *backlog_end(struct evd_call *call, bool newest) {
@@ -28,7 +29,7 @@ static const struct evd_search_backlog *backlog_end(struct evd_call *call, bool 
 static void read_backlog(struct evd_call *call, struct indexing *state) {
     const struct evd_search_backlog *newest = backlog_end(call, true);
     if (newest != NULL && llabs(call->now_ms - newest->queued_at) < QUIET_MS &&
-        call->now_ms - state->backlog->queued_at < MAX_DELAY_MS)
+        call->now_ms - state->backlog->queued_at < EVD_INDEXING_DELAY_MS)
         return;
     state->has_work = true;
     state->count = state->backlog->studies.count < state->batch ? state->backlog->studies.count : state->batch;
@@ -70,6 +71,7 @@ static void index_read(struct evd_call *call) {
         read_backlog(call, state);
     else if (!state->backfill.is_done)
         read_older_studies(call, state);
+    state->goes_on = state->has_work && !evd_indexing_yields(call);
 }
 
 static void write_entry(struct evd_call *call, const struct evd_study *study, const struct evd_search_entry *stored) {
@@ -97,7 +99,7 @@ static void dequeue(struct evd_call *call, const struct evd_search_backlog *back
 static void index_derive(struct evd_call *call) {
     struct indexing *state = call->state;
     call->receipt = EVD_TEXT("{}");
-    evd_job_run_of(call)->again = state->has_work;
+    evd_job_run_of(call)->again = state->goes_on;
     if (!state->has_work) return;
     /* Always written, so that a run on an older snapshot conflicts instead of storing outdated words. */
     EVD_PUT_RECORD(call, search_backfill, &state->backfill);

@@ -3,6 +3,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
+#include "evidenced/workflow/indexing.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -17,6 +18,7 @@ struct listing_step {
     struct evd_listing_progress *progress;
     evd_uuid ids[MOST_STUDIES];
     size_t batch, count;
+    bool goes_on;
     bool is_waiting; /* for a change that is too recent for the first pass */
     const struct evd_study *studies[MOST_STUDIES];
     const struct evd_study_listing *stored[MOST_STUDIES];
@@ -62,6 +64,7 @@ static void update_read(struct evd_call *call) {
         EVD_WANT(call, STUDY_LISTING, step->ids[i], &step->stored[i]);
     }
     evd_reader_fetch(call);
+    step->goes_on = step->count >= step->batch && !evd_indexing_yields(call);
     step->tags = evd_tags_read(call, step->studies, step->count);
     for (size_t i = 0; i < step->count; i++)
         step->imports[i] = evd_study_imports_read(call, step->studies[i]);
@@ -86,7 +89,7 @@ static void write_listing(struct evd_call *call, const struct listing_step *step
 static void update_derive(struct evd_call *call) {
     struct listing_step *step = call->state;
     call->receipt = EVD_TEXT("{}");
-    evd_job_run_of(call)->again = step->count >= step->batch;
+    evd_job_run_of(call)->again = step->goes_on;
     if (step->count == 0 && !step->is_waiting) return;
     /* A run on an older snapshot conflicts here. While a change waits, the commit keeps the project from going idle. */
     EVD_PUT_RECORD(call, listing_progress, step->progress);

@@ -1,0 +1,18 @@
+/* What the jobs that index studies share. */
+#ifndef EVIDENCED_WORKFLOW_INDEXING_H
+#define EVIDENCED_WORKFLOW_INDEXING_H
+
+#include <stdbool.h>
+
+struct evd_call;
+
+enum { EVD_INDEXING_DELAY_MS = 60000 };
+
+/**
+ * In read: is somebody waiting for an operation of the project? It shares a thread with the jobs, so a job with a
+ * backlog then takes one batch a round. An operation has this priority for its first EVD_INDEXING_DELAY_MS only.
+ * Fetches.
+ */
+bool evd_indexing_yields(struct evd_call *call);
+
+#endif
