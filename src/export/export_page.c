@@ -2,6 +2,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/revisions.h"
 #include "export/export.h"
 
 /* Columns: a run for each published version, the newest first. */
@@ -157,7 +158,7 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
     }
 }
 
-static void want_revisions(struct evd_call *call, struct evd_export_page *page) {
+static void want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_export_page *page) {
     for (size_t i = 0; i < page->count; i++) {
         struct evd_export_entry *entry = &page->entries[i];
         if (entry->left_out) continue;
@@ -167,7 +168,7 @@ static void want_revisions(struct evd_call *call, struct evd_export_page *page) 
         entry->revisions =
             EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, entry->pins.count);
         for (size_t pin = 0; pin < entry->pins.count; pin++)
-            EVD_WANT(call, ANNOTATION_REVISION, entry->pins.items[pin].revision, &entry->revisions[pin]);
+            evd_revision_want_pinned(call, reads, entry->map, &entry->pins.items[pin], &entry->revisions[pin]);
     }
 }
 
@@ -187,8 +188,9 @@ void evd_export_read_entries(struct evd_call *call, const struct evd_export *exp
     for (size_t i = 0; export->part->has_names && i < page->count; i++)
         EVD_WANT(call, PERSON, page->entries[i].version->author, &page->entries[i].author);
     evd_reader_fetch(call);
-    want_revisions(call, page);
-    evd_reader_fetch(call);
+    struct evd_revision_reads reads = {0};
+    want_revisions(call, &reads, page);
+    evd_revisions_fetch(call, &reads);
     if (export->part->gold != NULL && !page->corrupt) evd_export_read_gold_states(call, export->part, page);
 }
 

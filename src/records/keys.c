@@ -80,6 +80,10 @@ evd_uuid evd_revision_id(evd_uuid head, int64_t seq, evd_uuid command_id) {
     return of_two_and_number("annotationRevision", head, command_id, (uint64_t)seq);
 }
 
+evd_uuid evd_revision_pack_id(evd_uuid session_version, int64_t number) {
+    return of_one_and_number("revisionPack", session_version, (uint64_t)number);
+}
+
 evd_uuid evd_draft_copy_id(evd_uuid session, struct evd_text digest) {
     struct evd_text parts[] = {evd_uuid_part(&session), digest};
     return evd_uuid_derive("draftCopy", parts, 2);

@@ -10,6 +10,7 @@
  *   - evidence and the ledger are never replaced or deleted, except with their project
  *   - no key is written twice, and every replaced record was read
  */
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/records/bson.h"
 #include "runtime/private.h"
 
@@ -64,7 +65,8 @@ static const struct evd_type *type_of(const struct evd_write *write) {
 
 struct checking {
     struct evd_call *call;
-    const struct sought *written; /* sorted keys of all writes */
+    const struct sought *written;      /* sorted keys of all writes */
+    const struct evd_uuid_map *packed; /* the revisions in the packs that were read or are written */
     const struct evd_write *write;
     const void *before; /* decoded; NULL for an insert */
 };
@@ -81,7 +83,7 @@ static bool is_written(const struct evd_call *call, const struct sought *written
 static bool is_immutable(evd_collection in) {
     return in == EVD_IN_FORM_VERSION || in == EVD_IN_SETTINGS_VERSION || in == EVD_IN_FORM_SESSION_VERSION ||
            in == EVD_IN_PIN_MAP || in == EVD_IN_ANNOTATION_REVISION || in == EVD_IN_EXPOSURE ||
-           in == EVD_IN_DRAFT_EVENT;
+           in == EVD_IN_DRAFT_EVENT || in == EVD_IN_REVISION_PACK;
 }
 
 /*
@@ -102,6 +104,7 @@ static bool check_reference(const void *self, evd_collection in, evd_uuid id) {
     const struct checking *checking = self;
     struct sought sought = {.in = in, .id = id};
     if (evd_reader_has(checking->call, in, id) || is_written(checking->call, checking->written, sought)) return true;
+    if (in == EVD_IN_ANNOTATION_REVISION && evd_uuid_map_get(checking->packed, id) != NULL) return true;
     if (checking->before != NULL &&
         !walk_references(type_of(checking->write), checking->before, is_not_sought, &sought))
         return true;
@@ -156,8 +159,9 @@ static bool is_append_only(evd_collection in) {
            in == EVD_IN_STUDY_EVENT;
 }
 
-static void check_write(struct evd_call *call, const struct sought *written, const struct evd_write *write) {
-    struct checking checking = {.call = call, .written = written, .write = write};
+static void check_write(struct evd_call *call, const struct sought *written, const struct evd_uuid_map *packed,
+                        const struct evd_write *write) {
+    struct checking checking = {.call = call, .written = written, .packed = packed, .write = write};
     check_scope(call, write);
     if (write->before.size_bytes > 0 && is_append_only(write->key.in) && !call->writes->erases)
         violated(call, "an append-only record is replaced or deleted", type_of(write)->name);
@@ -178,10 +182,29 @@ static const struct sought *sort_distinct_keys(struct evd_call *call) {
     return keys;
 }
 
+static void add_packed(struct evd_uuid_map *packed, const struct evd_revision_pack *pack) {
+    for (size_t i = 0; pack != NULL && i < pack->revisions.count; i++)
+        evd_uuid_map_put(packed, pack->revisions.items[i].base.id, &pack->revisions.items[i]);
+}
+
+static struct evd_uuid_map packed_revisions(struct evd_call *call) {
+    struct evd_uuid_map packed;
+    evd_uuid_map_init(&packed, evd_call_arena(call), call->writes->count);
+    for (size_t i = 0; i < call->reads->count; i++)
+        if (call->reads->entries[i].key.in == EVD_IN_REVISION_PACK) add_packed(&packed, call->reads->entries[i].record);
+    for (size_t i = 0; i < call->writes->count; i++) {
+        const struct evd_write *write = &call->writes->items[i];
+        if (write->key.in == EVD_IN_REVISION_PACK && write->kind != EVD_DELETE)
+            add_packed(&packed, decode(call, type_of(write), write->after));
+    }
+    return packed;
+}
+
 void evd_conformance_check(struct evd_call *call) {
+    const struct evd_uuid_map packed = packed_revisions(call);
     const struct sought *written = sort_distinct_keys(call);
     for (size_t i = 0; i < call->writes->count; i++)
-        check_write(call, written, &call->writes->items[i]);
+        check_write(call, written, &packed, &call->writes->items[i]);
     if (call->outcome.code != EVD_OK) return; /* what a refusal keeps */
     for (size_t lane = 0; lane < call->lane_count; lane++)
         if (call->command->scope == EVD_WRITES_STUDY &&

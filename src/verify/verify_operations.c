@@ -3,6 +3,7 @@
  * that began them, and those that run, and no others, are registered as open.
  */
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/revisions.h"
 #include "verify/verify.h"
 
 /* Exposures. */
@@ -19,12 +20,13 @@ static void exposures_read(struct evd_call *call, struct evd_verification *verif
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_exposures_of_session, limit);
     struct exposure_parts *found = page->extra =
         EVD_NEW_ARRAY(evd_call_arena(call), struct exposure_parts, page->count);
+    struct evd_revision_reads reads = {0};
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_exposure *exposure = page->records[i];
         EVD_WANT(call, FORM_SESSION_VERSION, exposure->version_id, &found[i].version);
-        EVD_WANT(call, ANNOTATION_REVISION, exposure->revision, &found[i].revision);
+        evd_revision_want(call, &reads, exposure->revision, exposure->pack, &found[i].revision);
     }
-    evd_reader_fetch(call);
+    evd_revisions_fetch(call, &reads);
 }
 
 static void exposures_judge(struct evd_call *call, struct evd_verification *verification) {

@@ -2,9 +2,11 @@
  * Versions, in the order their study saw them: each hangs on the one before, has its pins, its answers and the command
  * that made it. Of the pins only those are followed that the base version does not have: the base was looked at too.
  */
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/answer.h"
 #include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/revisions.h"
 #include "verify/verify.h"
 
 enum { VERSIONS = 16, MOST_CHANGED = 2000 }; /* of a page; one version's whatever they are */
@@ -12,6 +14,7 @@ _Static_assert(EVD_LIMIT_PINS * 2 <= EVD_LIMIT_READ_KEYS, "the heads and predece
 
 struct revision_parts {
     struct evd_pin pin;
+    evd_uuid pack;
     const struct evd_annotation_revision *revision, *previous, *current;
     const struct evd_annotation_head *head;
 };
@@ -59,8 +62,8 @@ static void want_version_parts(struct evd_call *call, const struct evd_form_sess
     EVD_WANT(call, PIN_MAP, version->base_version, &found->base_map);
 }
 
-static void want_changed(struct evd_call *call, const struct evd_form_session_version *version,
-                         struct version_parts *found) {
+static void want_changed(struct evd_call *call, struct evd_revision_reads *reads,
+                         const struct evd_form_session_version *version, struct version_parts *found) {
     struct evd_pins base = {0};
     found->unpacked = found->map != NULL && evd_pins_unpack(found->map->pins, &found->pins);
     if (!found->unpacked || (int64_t)found->pins.count != version->pin_count) return; /* told, and not followed */
@@ -68,47 +71,53 @@ static void want_changed(struct evd_call *call, const struct evd_form_session_ve
     found->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct revision_parts, found->pins.count);
     for (size_t i = 0; i < found->pins.count; i++) {
         const struct evd_pin *pin = &found->pins.items[i], *before = evd_pins_find(base, pin->context);
-        if (before != NULL && evd_uuid_equal(before->revision, pin->revision)) continue;
+        evd_uuid pack = evd_pin_map_pack(found->map, pin);
+        if (before != NULL && evd_uuid_equal(before->revision, pin->revision) &&
+            evd_uuid_equal(evd_pin_map_pack(found->base_map, before), pack))
+            continue;
         struct revision_parts *changed = &found->changed[found->changed_count++];
         changed->pin = *pin;
-        EVD_WANT(call, ANNOTATION_REVISION, pin->revision, &changed->revision);
+        changed->pack = pack;
+        evd_revision_want(call, reads, pin->revision, pack, &changed->revision);
     }
 }
 
-static void want_heads(struct evd_call *call, struct version_parts *found) {
+static void want_heads(struct evd_call *call, struct evd_revision_reads *reads, struct version_parts *found) {
     for (size_t i = 0; i < found->changed_count; i++) {
         struct revision_parts *changed = &found->changed[i];
         if (changed->revision == NULL) continue;
         EVD_WANT(call, ANNOTATION_HEAD, changed->revision->head, &changed->head);
-        EVD_WANT(call, ANNOTATION_REVISION, changed->revision->previous, &changed->previous);
+        evd_revision_want(call, reads, changed->revision->previous, changed->revision->previous_pack,
+                          &changed->previous);
     }
 }
 
-static void want_current(struct evd_call *call, struct version_parts *found) {
+static void want_current(struct evd_call *call, struct evd_revision_reads *reads, struct version_parts *found) {
     for (size_t i = 0; i < found->changed_count; i++) {
         struct revision_parts *changed = &found->changed[i];
         if (changed->head != NULL)
-            EVD_WANT(call, ANNOTATION_REVISION, changed->head->current_revision, &changed->current);
+            evd_revision_want(call, reads, changed->head->current_revision, changed->head->pack, &changed->current);
     }
 }
 
 static void versions_read(struct evd_call *call, struct evd_verification *verification) {
     size_t limit = call->page.limit < VERSIONS ? call->page.limit : VERSIONS;
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_versions_of_study, limit);
+    struct evd_revision_reads reads = {0};
     cut(page);
     struct version_parts *found = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct version_parts, page->count);
     for (size_t i = 0; i < page->count; i++)
         want_version_parts(call, version_at(page, i), &found[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < page->count; i++)
-        want_changed(call, version_at(page, i), &found[i]);
-    evd_reader_fetch(call);
+        want_changed(call, &reads, version_at(page, i), &found[i]);
+    evd_revisions_fetch(call, &reads);
     for (size_t i = 0; i < page->count; i++)
-        want_heads(call, &found[i]);
-    evd_reader_fetch(call);
+        want_heads(call, &reads, &found[i]);
+    evd_revisions_fetch(call, &reads);
     for (size_t i = 0; i < page->count; i++)
-        want_current(call, &found[i]);
-    evd_reader_fetch(call);
+        want_current(call, &reads, &found[i]);
+    evd_revisions_fetch(call, &reads);
 }
 
 /* The version itself. */
@@ -237,6 +246,25 @@ static void judge_head(struct evd_call *call, const struct evd_form_session_vers
                         EVD_TEXT("a stamp not before its revision's"), EVD_TEXT("an earlier one"));
 }
 
+/* A search by revision id looks in the packs that a version counts, and in no others. */
+static void judge_packs(struct evd_call *call, const struct evd_form_session_version *version,
+                        const struct version_parts *found) {
+    struct evd_uuid_map counted;
+    bool is_counted =
+        version->pack_count >= 0 && version->pack_count <= version->pin_count && version->pack_count <= EVD_LIMIT_PINS;
+    evd_uuid_map_init(&counted, evd_call_arena(call), is_counted ? (size_t)version->pack_count : 0);
+    for (int64_t number = 0; is_counted && number < version->pack_count; number++)
+        evd_uuid_map_put(&counted, evd_revision_pack_id(version->base.id, number), &counted);
+    for (size_t i = 0; i < found->changed_count; i++) {
+        const struct revision_parts *changed = &found->changed[i];
+        if (changed->revision == NULL || changed->revision->base.stamp != version->base.stamp) continue;
+        is_counted &= evd_uuid_is_nil(changed->pack) || evd_uuid_map_get(&counted, changed->pack) != NULL;
+    }
+    if (!is_counted)
+        evd_verify_note(call, EVD_CHECK_VERSION, EVD_IN_FORM_SESSION_VERSION, version->base.id,
+                        EVD_TEXT("the number of its revision packs"), EVD_TEXT("another"));
+}
+
 static void judge_pins(struct evd_call *call, struct evd_verification *verification,
                        const struct evd_form_session_version *version, const struct version_parts *found) {
     evd_uuid id = version->base.id;
@@ -247,6 +275,9 @@ static void judge_pins(struct evd_call *call, struct evd_verification *verificat
         return;
     }
     (void)evd_verify_number(call, EVD_CHECK_PINS, EVD_IN_PIN_MAP, id, version->pin_count, (int64_t)found->pins.count);
+    if (!evd_pin_map_has_valid_packs(found->map))
+        evd_verify_note(call, EVD_CHECK_PINS, EVD_IN_PIN_MAP, id, EVD_TEXT("a pack number for each pin"),
+                        EVD_TEXT("something else"));
     for (size_t i = 0; i < found->changed_count; i++) {
         const struct revision_parts *changed = &found->changed[i];
         if (!evd_verify_there(call, EVD_CHECK_REVISION, EVD_IN_ANNOTATION_REVISION, changed->pin.revision,
@@ -271,6 +302,7 @@ static void versions_judge(struct evd_call *call, struct evd_verification *verif
         judge_ledger(call, version, &found[i]);
         judge_order(call, verification, version);
         judge_pins(call, verification, version, &found[i]);
+        judge_packs(call, version, &found[i]);
         evd_verify_pass(verification, values, 2, version->base.id);
         verification->sum.versions++;
     }

@@ -2,20 +2,22 @@
 
 #include "evidenced/domain/answer.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/revisions.h"
 
-static bool want_revisions(struct evd_call *call, struct evd_answers *answers) {
+static bool want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_answers *answers) {
     if (answers->map == NULL) return false;
     answers->corrupt = !evd_pins_unpack(answers->map->pins, &answers->pins);
     if (answers->corrupt) return false;
     answers->revisions =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, answers->pins.count);
     for (size_t i = 0; i < answers->pins.count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, answers->pins.items[i].revision, &answers->revisions[i]);
+        evd_revision_want_pinned(call, reads, answers->map, &answers->pins.items[i], &answers->revisions[i]);
     return true;
 }
 
 void evd_answers_read(struct evd_call *call, struct evd_answers *answers) {
-    if (want_revisions(call, answers)) evd_reader_fetch(call);
+    struct evd_revision_reads reads = {0};
+    if (want_revisions(call, &reads, answers)) evd_revisions_fetch(call, &reads);
 }
 
 /* Another form of the same author has changed it since, to what is current now, or taken it back. */
@@ -31,7 +33,8 @@ static bool has_current(const struct evd_answers *answers, size_t at) {
 
 void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers, evd_uuid study, evd_uuid author) {
     struct evd_arena *arena = evd_call_arena(call);
-    if (!want_revisions(call, answers)) return;
+    struct evd_revision_reads reads = {0};
+    if (!want_revisions(call, &reads, answers)) return;
     size_t count = answers->pins.count;
     answers->heads = EVD_NEW_ARRAY(arena, const struct evd_annotation_head *, count);
     answers->current = EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, count);
@@ -39,15 +42,16 @@ void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers
         EVD_WANT(call, ANNOTATION_HEAD,
                  evd_author_head_id(call->ids.project, study, author, answers->pins.items[i].context),
                  &answers->heads[i]);
-    evd_reader_fetch(call);
+    evd_revisions_fetch(call, &reads);
     for (size_t i = 0; i < count; i++) /* a store call only for heads that are in a namespace */
         if (answers->revisions[i] != NULL)
             EVD_WANT(call, ANNOTATION_HEAD, answers->revisions[i]->head, &answers->heads[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
         if (has_current(answers, i))
-            EVD_WANT(call, ANNOTATION_REVISION, answers->heads[i]->current_revision, &answers->current[i]);
-    evd_reader_fetch(call);
+            evd_revision_want(call, &reads, answers->heads[i]->current_revision, answers->heads[i]->pack,
+                              &answers->current[i]);
+    evd_revisions_fetch(call, &reads);
 }
 
 bool evd_revision_is_whole(const struct evd_annotation_revision *revision) {

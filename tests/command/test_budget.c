@@ -209,7 +209,7 @@ static void pin_views_of_session(struct evd_ids ids, const char *version) {
                                      "get formSessionVersion 1\n"
                                      "get pinMap 1\n"
                                      "get annotationHead 1\n"
-                                     "get annotationRevision 1\n"
+                                     "get revisionPack 1\n"
                                      "scan exposure 0\n";
     static const char *const versions = "get membership 1\n"
                                         "get formSession 1\n"
@@ -218,7 +218,7 @@ static void pin_views_of_session(struct evd_ids ids, const char *version) {
     static const char *const one = "get membership 1\n"
                                    "get formSessionVersion 1\n"
                                    "get pinMap 1\n"
-                                   "get annotationRevision 1\n";
+                                   "get revisionPack 1\n";
     ck_assert(evd_uuid_parse(evd_text_from(version), &ids.version));
     struct evd_ids by_id = {.project = ids.project, .version = ids.version};
     by_id.session = evd_form_session_id(ids.project, ids.study, ids.form, person(1));
@@ -249,8 +249,8 @@ static void pin_sessions(void) {
                                         "insert formSessionVersion 1\n"
                                         "insert pinMap 1\n"
                                         "insert annotationHead 1\n"
-                                        "insert annotationRevision 1\n"
                                         "insert sessionDraft 1\n"
+                                        "insert revisionPack 1\n"
                                         "insert pendingProgress 1\n"
                                         "replace study 1\n");
     struct reply completed =
@@ -264,7 +264,7 @@ static void pin_sessions(void) {
                        "get formSessionVersion 1\n"
                        "get pinMap 1\n"
                        "get sessionDraft 1\n"
-                       "get annotationRevision 1\n" /* the answers it judges */
+                       "get revisionPack 1\n" /* the answers it judges */
                        "scan formSession 1\n" ONE_STAGE "get taskEntry 1\n"
                        "insert commandLedger 1\n"
                        "insert formSessionVersion 1\n"
@@ -335,14 +335,14 @@ static void pin_fix_and_upgrade(void) {
     pin_view(&evd_command_get_session, extraction_ids(&house, g), person(1),
              "get membership 1\nget formSession 1\nget sessionDraft 1\n"
              "get formSessionVersion 1\nget pinMap 1\n"
-             "get annotationHead 1\nget annotationRevision 1\n"
-             "get annotationRevision 1\n" /* what it is now */
+             "get annotationHead 1\nget revisionPack 1\n"
+             "get revisionPack 1\n" /* what it is now */
              "scan exposure 0\n");
     struct reply fixed =
         pin_in(g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
                ADMISSION SESSION_READ "get annotationHead 1\n"
                                       "get sessionDraft 1\n"
-                                      "get annotationRevision 1\n"
+                                      "get revisionPack 1\n"
                                       "scan formSession 1\n" TWO_STAGES
                                       "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
     extraction_publish_again(&house, g.form);
@@ -373,7 +373,9 @@ static void pin_exposures(void) {
                             "get commandLedger 1\n"
                             "get study 1\n"
                             "get formSessionVersion 1\n"
-                            "get annotationRevision 1\nget formSession 1\n"
+                            "get annotationRevision 1\n"
+                            "scan formSessionVersion 8\nget revisionPack 1\n" /* the search */
+                            "get formSession 1\nget revisionPack 1\n"
                             "get annotationHead 1\n"
                             "insert commandLedger 1\n"
                             "insert exposure 1\n");
@@ -658,8 +660,8 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
                      "insert formSessionVersion 1\n"
                      "insert pinMap 1\n"
                      "insert annotationHead 3\n"
-                     "insert annotationRevision 3\n"
                      "insert sessionDraft 1\n"
+                     "insert revisionPack 1\n"
                      "insert pendingProgress 1\n"
                      "replace study 1\n");
     reply_done(&reply);
@@ -668,17 +670,48 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
 }
 END_TEST
 
+START_TEST(revisions_share_packs_unless_one_is_larger_than_a_pack) {
+    static const int lengths[] = {1500, 5000, 1500, 1500};
+    house_open(&house, 0);
+    house_furnish(&house, 4, 9);
+    char *members = json_of("'formVersion':1,'answers':[{'question':'q1','value':'%0*d','baseRevision':null},"
+                            "{'question':'q2','value':'%0*d','baseRevision':null},"
+                            "{'question':'q3','value':'%0*d','baseRevision':null},"
+                            "{'question':'q4','value':'%0*d','baseRevision':null}]",
+                            lengths[0], 1, lengths[1], 2, lengths[2], 3, lengths[3], 4);
+    calls_watch(&house);
+    struct reply saved = extraction_ask(&house, &evd_command_save, extraction_of_house(&house), 1, 1, NULL, members);
+    ck_assert_int_eq(saved.code, EVD_OK);
+    ck_assert_ptr_nonnull(
+        strstr(calls_watched(&house), "insert annotationRevision 1\ninsert sessionDraft 1\ninsert revisionPack 2\n"));
+    struct reply session = extraction_read(&house, extraction_of_house(&house), 1);
+    for (int i = 0; i < 4; i++) {
+        char question[] = {'q', (char)('1' + i), '\0'}, *text = json_of("%0*d", lengths[i], i + 1);
+        ck_assert_str_eq(member_of(extraction_answer(&session, question), "value"), text);
+        free(text);
+    }
+    reply_done(&session);
+    reply_done(&saved);
+    free(members);
+    house_close(&house);
+}
+END_TEST
+
 START_TEST(complete_reads_only_the_answers_that_it_keeps) {
     house_open(&house, 0);
     house_furnish(&house, 3, 9);
-    struct reply saved = save_answers(1, 1, NULL, 3, "a");
+    struct reply first = save_answers(1, 1, NULL, 3, "a");
+    struct reply saved =
+        extraction_save(&house, extraction_of_house(&house), 1, 3, text_of(&first, "versionId"), "q2",
+                        "in a pack of its own", member_of(extraction_answer(&first, "q2"), "revision"));
+    reply_done(&first);
     char *members = json_of("'formVersion':1,'answers':[{'question':'q2','value':'b','baseRevision':'%s'}]",
                             member_of(extraction_answer(&saved, "q2"), "revision"));
     calls_watch(&house);
     struct reply completed = extraction_ask(&house, &evd_command_complete, extraction_of_house(&house), 1, 2,
                                             text_of(&saved, "versionId"), members);
     ck_assert_int_eq(completed.code, EVD_OK);
-    ck_assert_ptr_nonnull(strstr(calls_watched(&house), "get annotationRevision 2\n"));
+    ck_assert_ptr_nonnull(strstr(calls_watched(&house), "get revisionPack 1\n"));
     struct reply session = extraction_read(&house, extraction_of_house(&house), 1);
     ck_assert_str_eq(member_of(extraction_answer(&session, "q1"), "value"), "a");
     ck_assert_str_eq(member_of(extraction_answer(&session, "q2"), "value"), "b");
@@ -691,5 +724,5 @@ START_TEST(complete_reads_only_the_answers_that_it_keeps) {
 END_TEST
 
 EVD_TEST_MAIN("commands: budgets", complete_reads_only_the_answers_that_it_keeps,
-              the_store_calls_of_every_command_are_these,
+              revisions_share_packs_unless_one_is_larger_than_a_pack, the_store_calls_of_every_command_are_these,
               the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_these)

@@ -287,7 +287,7 @@ START_TEST(the_store_calls_of_a_page_are_these_however_many_answers_there_are) {
                                                           "scan deletedDefinition 0\n"
                                                           "get settingsVersion 3\n"
                                                           "get pinMap 5\n"
-                                                          "get annotationRevision 5\n");
+                                                          "get revisionPack 5\n");
     expect_calls("[{'question':'design','value':'rct'},{'question':'n','value':1},{'question':'dose','value':'1'},"
                  "{'question':'quote','value':'q'}]",
                  "get membership 1\n"
@@ -301,7 +301,7 @@ START_TEST(the_store_calls_of_a_page_are_these_however_many_answers_there_are) {
                  "scan deletedDefinition 0\n"
                  "get settingsVersion 3\n"
                  "get pinMap 5\n"
-                 "get annotationRevision 20\n");
+                 "get revisionPack 5\n");
 }
 END_TEST
 

@@ -307,7 +307,45 @@ START_TEST(an_exposure_told_late_is_taken_while_the_study_is_held_and_moves_no_s
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: exposures", an_exposure_is_recorded_once_for_each_version_and_revision,
+/* More versions than one page of the search has, and more packs than one of its store calls. */
+START_TEST(a_revision_is_found_however_long_ago_it_was_replaced) {
+    enum { VERSIONS = 70, ANSWERS = 3 };
+    char *base = NULL, *revisions[ANSWERS] = {0}, *oldest = NULL;
+    begin();
+    for (unsigned version = 0; version < VERSIONS; version++) {
+        char *answers[ANSWERS];
+        for (unsigned i = 0; i < ANSWERS; i++) /* each too long to share a pack */
+            answers[i] = json_of("{'question':'q%u','value':'%02000u','baseRevision':%s}", i + 1, version,
+                                 version == 0 ? "null" : revisions[i]);
+        char *members = json_of("'formVersion':1,'answers':[%s,%s,%s]", answers[0], answers[1], answers[2]);
+        struct reply saved = extraction_ask(&house, &evd_command_save, form, 2, 1000 + version, base, members);
+        ck_assert_int_eq(saved.code, EVD_OK);
+        for (unsigned i = 0; i < ANSWERS; i++) {
+            free(answers[i]);
+            free(revisions[i]);
+            revisions[i] =
+                json_of("'%s'", member_of(json_array_get(json_object_get(saved.body, "answers"), i), "revision"));
+        }
+        if (version == 0) oldest = strdup(revisions[ANSWERS - 1]);
+        free(base);
+        base = strdup(text_of(&saved, "versionId"));
+        reply_done(&saved);
+        free(members);
+    }
+    char *shown = json_of("[%s,'%s',%s]", oldest, base, revisions[1]); /* a version's id is no revision's */
+    free(next_version(10, NULL, shown));
+    ck_assert_uint_eq(recorded(1), 2);
+    for (unsigned i = 0; i < ANSWERS; i++)
+        free(revisions[i]);
+    free(shown);
+    free(oldest);
+    free(base);
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: exposures", a_revision_is_found_however_long_ago_it_was_replaced,
+              an_exposure_is_recorded_once_for_each_version_and_revision,
               the_class_is_independent_only_while_every_version_said_that_nothing_was_shown,
               once_informed_every_later_version_is,
               an_exposure_told_late_downgrades_the_version_it_was_before_and_all_later_ones,

@@ -280,37 +280,37 @@ START_TEST(an_element_is_withdrawn_once_and_a_place_is_changed_once) {
 }
 END_TEST
 
-static size_t revisions_read;
+static size_t packs_read;
 
-static void count_revisions(void *self, const char *call, evd_collection in, size_t records) {
+static void count_packs(void *self, const char *call, evd_collection in, size_t records) {
     (void)self;
-    if (in == EVD_IN_ANNOTATION_REVISION && strcmp(call, "get") == 0) revisions_read += records;
+    if (in == EVD_IN_REVISION_PACK && strcmp(call, "get") == 0) packs_read += records;
 }
 
 START_TEST(a_save_reads_what_its_base_says_only_when_elements_or_references_change) {
     static const struct {
         const char *answers, *withdrawn;
-        size_t read;
+        size_t read; /* packs: one for each earlier Save that still has an answer in the base */
     } saves[] = {
         {"{'species':'mouse'}", "", 0},
         {"{'drug=1/dose':'2'}", "", 0},
         {"{'drug=1':'A, renamed'}", "", 0},
         {"{'signs=x':true,'signs=x/when':'a'}", "", 0}, /* an option's existence is told by its place alone */
         {"{}", "drug=1/dose", 0},
-        {"{'cohort=2/outcome=9':'O','cohort=2/outcome=9/data':[{'time':'0','average':'1'}]}", "", 7},
-        {"{'cohort=2/gets':['1']}", "", 9},
-        {"{}", "signs=x", 9},
-        {"{}", "cohort=2/outcome=9", 7},
+        {"{'cohort=2/outcome=9':'O','cohort=2/outcome=9/data':[{'time':'0','average':'1'}]}", "", 4},
+        {"{'cohort=2/gets':['1']}", "", 5},
+        {"{}", "signs=x", 6},
+        {"{}", "cohort=2/outcome=9", 5},
     };
     open_house();
     struct extractor tab = extractor_new(&house, 1);
     extractor_save(
         &tab, "{'species':'rat','drug=1':'A','drug=1/dose':'1','drug=4':'B','cohort=2':'C','cohort=2/gets':['4']}", "");
-    evd_store_observe(house.store, count_revisions, NULL);
+    evd_store_observe(house.store, count_packs, NULL);
     for (size_t i = 0; i < sizeof saves / sizeof *saves; i++) {
-        revisions_read = 0;
+        packs_read = 0;
         extractor_save(&tab, saves[i].answers, saves[i].withdrawn);
-        ck_assert_msg(revisions_read == saves[i].read, "%zu: %zu", i, revisions_read);
+        ck_assert_msg(packs_read == saves[i].read, "%zu: %zu", i, packs_read);
     }
     evd_store_observe(house.store, NULL, NULL);
     extractor_done(&tab);

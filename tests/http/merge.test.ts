@@ -59,6 +59,14 @@ test('a reviewer counts once through a chain of merges, and splitting restores t
   await verified(review);
 });
 
+test('an answer given on the duplicate counts as an exposure on the primary', async () => {
+  const { review, a, b, ada, ben, submit } = await team();
+  const { answers: [{ revision }] } = await submit(ada, b, 2);
+  await merge(review, b, a);
+  await body(ben.post(`${review.session(a)}/save`, review.body({ participants: 2 }, { exposures: [revision] })));
+  assert.equal((await verified(review))['exposures'], 1);
+});
+
 test('a session of the duplicate is continued and reconciled on the primary', async () => {
   const { review, a, b, c, ada, ben, submit, refused } = await team();
   await submit(ada, a, 1, 'save');

@@ -16,6 +16,7 @@ void sim_oracle_begin(struct sim *sim) {
     if (sim->oracle == NULL) abort();
     evd_arena_init(&sim->oracle->arena, ARENA_BYTES);
     evd_arena_init(&sim->oracle->kept, ARENA_BYTES);
+    evd_uuid_map_init(&sim->oracle->packs, &sim->oracle->kept, 1024);
 }
 
 void sim_oracle_end(struct sim *sim) {

@@ -22,6 +22,7 @@
 #include "bulk.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/uuid_map.h"
 
 #define SIM_NOW UINT64_MAX
 
@@ -60,6 +61,7 @@ struct sim_oracle {
         const void *record;
     } * decoded; /* open addressing by the image's address */
     size_t decoded_count, decoded_size;
+    struct evd_uuid_map packs; /* revision id to the id of the pack it was last seen in */
     struct sim_record *records;
     size_t count, capacity;
     struct sim_record **by_key; /* sorted */
@@ -89,10 +91,18 @@ const void *sim_decode(struct sim *sim, const struct evd_key *key, const struct 
 const void *sim_before(struct sim *sim, const struct evd_write *write);
 const void *sim_after(struct sim *sim, const struct evd_write *write);
 
+struct sim_revisions {
+    const struct evd_annotation_revision *items;
+    size_t count;
+};
+
+/** The revisions that a write stores: a pack's, one of its own, or none. */
+struct sim_revisions sim_revisions_written(struct sim *sim, const struct evd_write *write);
+
 /** The write of this collection in a commit, the first one; NULL: none. */
 const struct evd_write *sim_written(const struct simulated_commit *commit, evd_collection in);
 
-/** Take a look at everything that is stored. */
+/** Take a look at everything that is stored. Here and in sim_at, a packed revision is found like any record. */
 void sim_look(struct sim *sim);
 
 /** The record as it is now, of those that were looked at last; NULL: there is none. */

@@ -73,6 +73,16 @@ const void *sim_after(struct sim *sim, const struct evd_write *write) {
     return write->kind == EVD_DELETE ? NULL : sim_decode(sim, &write->key, &write->after);
 }
 
+struct sim_revisions sim_revisions_written(struct sim *sim, const struct evd_write *write) {
+    if (write->key.in != EVD_IN_ANNOTATION_REVISION && write->key.in != EVD_IN_REVISION_PACK)
+        return (struct sim_revisions){0};
+    const void *after = sim_after(sim, write);
+    if (after == NULL || write->key.in == EVD_IN_ANNOTATION_REVISION)
+        return (struct sim_revisions){after, after != NULL};
+    const struct evd_revision_pack *pack = after;
+    return (struct sim_revisions){pack->revisions.items, pack->revisions.count};
+}
+
 const struct evd_write *sim_written(const struct simulated_commit *commit, evd_collection in) {
     for (size_t i = 0; i < commit->count; i++)
         if (commit->writes[i].key.in == in) return &commit->writes[i];
@@ -81,13 +91,25 @@ const struct evd_write *sim_written(const struct simulated_commit *commit, evd_c
 
 /* Looking. */
 
+static void note_record(struct sim_oracle *oracle, struct evd_key key, const void *record) {
+    struct sim_record *noted = sim_list_add(&oracle->records, &oracle->count, &oracle->capacity, sizeof *noted);
+    *noted = (struct sim_record){key, evd_type_of_collection(key.in), record};
+}
+
 static void note(void *self, const struct evd_key *key, const struct evd_image *image) {
     struct sim *sim = self;
-    struct sim_oracle *oracle = sim->oracle;
     const void *record = decode_stored(sim, key, image);
     if (record == NULL) return;
-    struct sim_record *noted = sim_list_add(&oracle->records, &oracle->count, &oracle->capacity, sizeof *noted);
-    *noted = (struct sim_record){*key, evd_type_of_collection(key->in), record};
+    note_record(sim->oracle, *key, record);
+    if (key->in != EVD_IN_REVISION_PACK) return;
+    const struct evd_revision_pack *pack = record;
+    for (size_t i = 0; i < pack->revisions.count; i++) {
+        const struct evd_annotation_revision *revision = &pack->revisions.items[i];
+        note_record(
+            sim->oracle,
+            (struct evd_key){.project = key->project, .id = revision->base.id, .in = EVD_IN_ANNOTATION_REVISION},
+            revision);
+    }
 }
 
 static int by_key(const void *a, const void *b) {
@@ -114,10 +136,38 @@ const void *sim_find(const struct sim *sim, evd_collection in, evd_uuid id) {
     return found == NULL ? NULL : (*found)->record;
 }
 
-const void *sim_at(struct sim *sim, uint64_t instant, evd_collection in, evd_uuid id) {
+static const void *stored_at(struct sim *sim, uint64_t instant, evd_collection in, evd_uuid id) {
     struct evd_key key = {.project = evd_collection_project(in, sim->project), .in = in, .id = id};
     struct evd_image image;
     return simulated_store_read(sim->store, instant, &key, &image) ? decode_stored(sim, &key, &image) : NULL;
+}
+
+static void note_pack(void *self, const struct evd_key *key, const struct evd_image *image) {
+    struct sim *sim = self;
+    const struct evd_revision_pack *pack = decode_stored(sim, key, image);
+    for (size_t i = 0; pack != NULL && i < pack->revisions.count; i++) {
+        const evd_uuid *noted = evd_uuid_map_get(&sim->oracle->packs, pack->revisions.items[i].base.id);
+        if (noted == NULL || !evd_uuid_equal(*noted, key->id))
+            evd_uuid_map_put(&sim->oracle->packs, pack->revisions.items[i].base.id,
+                             evd_arena_copy(&sim->oracle->kept, &key->id, sizeof key->id));
+    }
+}
+
+static const struct evd_annotation_revision *in_noted_pack(struct sim *sim, uint64_t instant, evd_uuid id) {
+    const evd_uuid *noted = evd_uuid_map_get(&sim->oracle->packs, id);
+    const struct evd_revision_pack *pack = noted == NULL ? NULL : stored_at(sim, instant, EVD_IN_REVISION_PACK, *noted);
+    for (size_t i = 0; pack != NULL && i < pack->revisions.count; i++)
+        if (evd_uuid_equal(pack->revisions.items[i].base.id, id)) return &pack->revisions.items[i];
+    return NULL;
+}
+
+const void *sim_at(struct sim *sim, uint64_t instant, evd_collection in, evd_uuid id) {
+    const void *record = stored_at(sim, instant, in, id);
+    if (record != NULL || in != EVD_IN_ANNOTATION_REVISION) return record;
+    record = in_noted_pack(sim, instant, id);
+    if (record != NULL) return record;
+    simulated_store_visit(sim->store, instant, EVD_IN_REVISION_PACK, note_pack, sim);
+    return in_noted_pack(sim, instant, id);
 }
 
 struct collecting {

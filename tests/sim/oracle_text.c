@@ -32,10 +32,13 @@ static bool says(const struct evd_annotation_revision *revision, evd_uuid author
 static bool is_written(struct sim *sim, const struct simulated_commit *commit, evd_uuid author, const char *said) {
     for (size_t i = 0; i < commit->count; i++) {
         const struct evd_write *write = &commit->writes[i];
-        if (!is_text(write) && write->key.in != EVD_IN_ANNOTATION_REVISION) continue;
+        struct sim_revisions revisions = sim_revisions_written(sim, write);
+        for (size_t at = 0; at < revisions.count; at++)
+            if (says(&revisions.items[at], author, said)) return true;
+        if (!is_text(write)) continue;
         const void *after = sim_after(sim, write);
         if (after == NULL) return true; /* it was told already */
-        if (is_text(write) ? sim_content_says(content_of(write, after), said) : says(after, author, said)) return true;
+        if (sim_content_says(content_of(write, after), said)) return true;
     }
     return false;
 }

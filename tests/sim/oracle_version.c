@@ -99,7 +99,7 @@ static void check_asked(struct sim *sim, const struct sim_intent *intent, struct
 static void check_predecessor(struct sim *sim, const struct sim_intent *intent, uint64_t instant,
                               const struct evd_annotation_revision *revision) {
     char previous[SIM_TEXT_BYTES];
-    if (revision == NULL || evd_uuid_is_nil(revision->previous)) return;
+    if (evd_uuid_is_nil(revision->previous)) return;
     evd_uuid_format(revision->previous, previous);
     if (intent->tab != NULL && sim_tab_knows(intent->tab, previous)) return;
     const struct evd_annotation_head *head = sim_at(sim, instant, EVD_IN_ANNOTATION_HEAD, revision->head);
@@ -202,9 +202,11 @@ void sim_oracle_version(struct sim *sim, const struct sim_attempt *attempt, cons
     if (verdict.code != EVD_OK)
         sim_fail(sim, "%s took effect and deserved %s %s", intent->command->name,
                  evd_outcome_entry_of(verdict.code)->name, verdict.base == NULL ? "" : verdict.base);
-    for (size_t i = 0; i < commit->count && !sim->failed; i++)
-        if (commit->writes[i].key.in == EVD_IN_ANNOTATION_REVISION)
-            check_predecessor(sim, intent, commit->snapshot, sim_after(sim, &commit->writes[i]));
+    for (size_t i = 0; i < commit->count && !sim->failed; i++) {
+        struct sim_revisions revisions = sim_revisions_written(sim, &commit->writes[i]);
+        for (size_t at = 0; at < revisions.count; at++)
+            check_predecessor(sim, intent, commit->snapshot, &revisions.items[at]);
+    }
     if (!sim->failed) check_version(sim, intent, version);
     if (!sim->failed) check_draft(sim, version);
     if (!sim->failed) check_exposures(sim, intent, version);

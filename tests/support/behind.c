@@ -6,7 +6,7 @@
 
 #include <bson/bson.h>
 
-enum { MOST_COUNTED = 2000 };
+enum { MOST_COUNTED = 2000, MOST_PACKS = 500 };
 
 static struct evd_store *real_store(struct house *house) {
     return house->script == NULL ? house->store : scripted_inner(house->script);
@@ -26,7 +26,42 @@ static struct evd_image image_of(struct evd_txn *txn, struct evd_key key) {
     return image;
 }
 
+struct packed {
+    struct evd_revision_pack *pack; /* NULL: the record is no revision in a pack */
+    struct evd_annotation_revision *revision;
+};
+
+/* Looks through all packs, and so relies on no record that names one. */
+static struct packed find_packed(struct house *house, evd_collection in, evd_uuid id, struct evd_arena *arena) {
+    if (in != EVD_IN_ANNOTATION_REVISION) return (struct packed){0};
+    struct evd_txn *txn = begin(house, arena);
+    const struct evd_range range = {
+        .index = &(struct evd_index){.on = EVD_IN_REVISION_PACK}, .project = house->project, .limit = MOST_PACKS};
+    struct evd_key keys[MOST_PACKS];
+    struct evd_image images[MOST_PACKS];
+    size_t count = 0;
+    ck_assert_int_eq(evd_txn_scan(txn, &range, keys, images, &count).status, EVD_STORE_OK);
+    ck_assert_uint_lt(count, MOST_PACKS);
+    evd_txn_close(txn);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_revision_pack *pack = EVD_NEW(arena, struct evd_revision_pack);
+        ck_assert_int_ne(evd_bson_decode(&evd_type_revision_pack, images[i].bson, images[i].size_bytes, arena, pack),
+                         EVD_DECODED_CORRUPT);
+        for (size_t at = 0; at < pack->revisions.count; at++)
+            if (evd_uuid_equal(pack->revisions.items[at].base.id, id))
+                return (struct packed){pack, &pack->revisions.items[at]};
+    }
+    return (struct packed){0};
+}
+
+evd_uuid behind_pack_of(struct house *house, evd_uuid revision, struct evd_arena *arena) {
+    struct packed packed = find_packed(house, EVD_IN_ANNOTATION_REVISION, revision, arena);
+    return packed.pack == NULL ? evd_uuid_nil() : packed.pack->base.id;
+}
+
 void *behind_read(struct house *house, const struct evd_type *type, evd_uuid id, struct evd_arena *arena) {
+    struct packed packed = find_packed(house, type->in, id, arena);
+    if (packed.pack != NULL) return packed.revision;
     struct evd_txn *txn = begin(house, arena);
     struct evd_image image = image_of(
         txn, (struct evd_key){.project = evd_collection_project(type->in, house->project), .id = id, .in = type->in});
@@ -45,6 +80,12 @@ static void put(struct evd_txn *txn, struct evd_write write) {
 void behind_replace(struct house *house, const struct evd_type *type, struct evd_record *record) {
     struct evd_arena arena;
     evd_arena_init(&arena, 16 * EVD_MIB);
+    struct packed packed = find_packed(house, type->in, record->id, &arena);
+    if (packed.pack != NULL) {
+        *packed.revision = *(const struct evd_annotation_revision *)record;
+        type = &evd_type_revision_pack;
+        record = &packed.pack->base;
+    }
     struct evd_txn *txn = begin(house, &arena);
     struct evd_key key = {.project = house->project, .id = record->id, .in = type->in};
     struct evd_image before = image_of(txn, key);
@@ -96,9 +137,15 @@ void behind_damage(struct house *house, evd_collection in, evd_uuid id, const ch
 void behind_lose(struct house *house, evd_collection in, evd_uuid id) {
     struct evd_arena arena;
     evd_arena_init(&arena, 16 * EVD_MIB);
-    struct evd_txn *txn = begin(house, &arena);
-    struct evd_key at = {.project = house->project, .id = id, .in = in};
-    put(txn, (struct evd_write){.kind = EVD_DELETE, .key = at, .before = image_of(txn, at)});
+    struct packed packed = find_packed(house, in, id, &arena);
+    if (packed.pack != NULL) {
+        *packed.revision = packed.pack->revisions.items[--packed.pack->revisions.count];
+        BEHIND_REPLACE(house, revision_pack, packed.pack);
+    } else {
+        struct evd_txn *txn = begin(house, &arena);
+        struct evd_key at = {.project = house->project, .id = id, .in = in};
+        put(txn, (struct evd_write){.kind = EVD_DELETE, .key = at, .before = image_of(txn, at)});
+    }
     evd_arena_done(&arena);
 }
 

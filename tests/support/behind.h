@@ -1,6 +1,6 @@
 /*
  * What the store holds, read and written behind the runtime's back: maintenance, a newer version of the service, a
- * damaged record.
+ * damaged record. A revision is read, replaced and lost by its id, whether or not it is in a pack.
  */
 #ifndef EVIDENCED_TESTS_SUPPORT_BEHIND_H
 #define EVIDENCED_TESTS_SUPPORT_BEHIND_H
@@ -14,6 +14,9 @@
 void *behind_read(struct house *house, const struct evd_type *type, evd_uuid id, struct evd_arena *arena);
 
 #define BEHIND_READ(house, T, id, arena) ((struct evd_##T *)behind_read((house), &evd_type_##T, (id), (arena)))
+
+/** The pack that holds a revision; nil if none does. */
+evd_uuid behind_pack_of(struct house *house, evd_uuid revision, struct evd_arena *arena);
 
 /** Replace the stored record by this one, which gets the next version. */
 void behind_replace(struct house *house, const struct evd_type *type, struct evd_record *record);

@@ -180,6 +180,32 @@ static void no_revision(void) {
     behind_lose(damaged.house, EVD_IN_ANNOTATION_REVISION, revision_of(damaged.second, "n")->base.id);
 }
 
+static void no_pack(void) {
+    behind_lose(damaged.house, EVD_IN_REVISION_PACK, evd_revision_pack_id(damaged.second, 0));
+}
+
+static void pack_not_counted(void) {
+    CHANGE(form_session_version, damaged.second, record->pack_count = 0);
+}
+
+static void pin_without_pack_number(void) {
+    CHANGE(pin_map, damaged.second, record->pack_numbers.size_bytes -= sizeof(uint16_t));
+}
+
+/* Of the answer that the second version keeps. */
+static void kept_pin_in_another_pack(void) {
+    evd_uuid second = evd_revision_pack_id(damaged.second, 0), packs[] = {second, second};
+    CHANGE(pin_map, damaged.second, record->pack_ids.bytes = (const char *)packs);
+}
+
+static void head_without_pack(void) {
+    CHANGE(annotation_head, revision_of(damaged.second, "n")->head, record->pack = evd_uuid_nil());
+}
+
+static void previous_without_pack(void) {
+    CHANGE(annotation_revision, revision_of(damaged.second, "n")->base.id, record->previous_pack = evd_uuid_nil());
+}
+
 static void another_value(void) {
     CHANGE(annotation_revision, revision_of(damaged.second, "n")->base.id, record->value.integer = 3);
 }
@@ -198,7 +224,8 @@ static void no_head(void) {
 
 static void head_of_an_old_revision(void) {
     struct evd_annotation_revision *revision = revision_of(damaged.second, "n");
-    CHANGE(annotation_head, revision->head, record->current_revision = revision->previous);
+    CHANGE(annotation_head, revision->head,
+           (record->current_revision = revision->previous, record->pack = revision->previous_pack));
 }
 
 static void head_with_another_digest(void) {
@@ -248,7 +275,8 @@ static void insert_exposure(evd_uuid session, evd_uuid revision) {
                                     .session = session,
                                     .version_id = damaged.second,
                                     .version_seq = 2,
-                                    .revision = revision};
+                                    .revision = revision,
+                                    .pack = behind_pack_of(damaged.house, revision, damaged.arena)};
     BEHIND_INSERT(damaged.house, exposure, &exposure);
 }
 
@@ -369,6 +397,12 @@ const struct damage damages[] = {
     {"fewer pins", fewer_pins, "pins", "pinMap"},
     {"half a pin", half_a_pin, "pins", "pinMap"},
     {"no revision", no_revision, "revision", "annotationRevision"},
+    {"no pack", no_pack, "revision", "annotationRevision"},
+    {"pack not counted", pack_not_counted, "version", "formSessionVersion"},
+    {"pin without pack number", pin_without_pack_number, "pins", "pinMap"},
+    {"kept pin in another pack", kept_pin_in_another_pack, "revision", "annotationRevision"},
+    {"head without pack", head_without_pack, "head", "annotationRevision"},
+    {"previous without pack", previous_without_pack, "revision", "annotationRevision"},
     {"another value", another_value, "revision", "annotationRevision"},
     {"another place", another_place, "revision", "annotationRevision"},
     {"no previous", no_previous, "revision", "annotationRevision"},

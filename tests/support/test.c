@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { MOST_DIRECTORIES = 64, TEST_SECONDS = 120 };
+enum { MOST_DIRECTORIES = 128, TEST_SECONDS = 120 };
 
 static char *directories[MOST_DIRECTORIES];
 static atomic_uint directory_count;

@@ -31,6 +31,9 @@ evd_uuid evd_session_version_id(evd_uuid session, int64_t seq, evd_uuid command_
 evd_uuid evd_author_head_id(evd_uuid project, evd_uuid study, evd_uuid author, evd_uuid context);
 evd_uuid evd_revision_id(evd_uuid head, int64_t seq, evd_uuid command_id);
 
+/** A pack of the revisions that a version wrote; they are numbered from 0. */
+evd_uuid evd_revision_pack_id(evd_uuid session_version, int64_t number);
+
 struct evd_text;
 /** A copy of a draft: the same content of one session once. digest: of the content. */
 evd_uuid evd_draft_copy_id(evd_uuid session, struct evd_text digest);

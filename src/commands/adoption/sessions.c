@@ -4,6 +4,7 @@
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/revisions.h"
 
 static evd_uuid session_id(const struct evd_adoption *adoption, const struct evd_study *study, evd_uuid reviewer) {
     return evd_study_session_id(study, adoption->state->form, reviewer);
@@ -59,20 +60,23 @@ struct evd_adopted_study *evd_adopted_studies_read(const struct evd_adoption *ad
         if (adopted[i].sessions != NULL) want_sessions(adoption, &adopted[i]);
     }
     evd_reader_fetch(call);
+    struct evd_revision_reads reads = {0};
     for (size_t i = 0; i < count; i++)
         for (const struct evd_adopted_session *session = adopted[i].sessions; session != NULL; session = session->next)
             for (size_t at = 0; at < session->count; at++)
                 if (session->heads[at] != NULL && !session->heads[at]->taken_back)
-                    EVD_WANT(call, ANNOTATION_REVISION, session->heads[at]->current_revision, &session->current[at]);
-    evd_reader_fetch(call);
+                    evd_revision_want(call, &reads, session->heads[at]->current_revision, session->heads[at]->pack,
+                                      &session->current[at]);
+    evd_revisions_fetch(call, &reads);
     return adopted;
 }
 
 /* A session's values, divided into answers and conflicts. */
 struct content {
     struct evd_answer *answers;
-    struct evd_pin *pins; /* parallel to the answers; without revisions until they are written */
-    size_t *positions;    /* parallel too: in the session's values */
+    struct evd_pin *pins;       /* parallel to the answers; without revisions until they are written */
+    struct evd_pin_pack *packs; /* parallel too */
+    size_t *positions;          /* parallel too: in the session's values */
     size_t count;
     struct evd_conflicting_answer *conflicts;
     size_t conflict_count;
@@ -93,6 +97,7 @@ static struct content content_of(const struct evd_adoption *adoption, const stru
     struct evd_arena *arena = evd_call_arena(adoption->call);
     struct content content = {.answers = EVD_NEW_ARRAY(arena, struct evd_answer, session->count),
                               .pins = EVD_NEW_ARRAY(arena, struct evd_pin, session->count),
+                              .packs = EVD_NEW_ARRAY(arena, struct evd_pin_pack, session->count),
                               .positions = EVD_NEW_ARRAY(arena, size_t, session->count),
                               .conflicts = EVD_NEW_ARRAY(arena, struct evd_conflicting_answer, 2 * session->count)};
     for (size_t start = 0, end = 0; start < session->count; start = end) {
@@ -105,7 +110,8 @@ static struct content content_of(const struct evd_adoption *adoption, const stru
             differs = differs && !evd_uuid_equal(session->values[end].digest, evd_external_digest(&current->value));
         if (end - start == 1 && !differs) {
             content.answers[content.count] = answer;
-            content.pins[content.count].context = context;
+            content.pins[content.count].context = content.packs[content.count].context = context;
+            if (current != NULL) content.packs[content.count].pack = session->heads[start]->pack;
             content.positions[content.count++] = start;
             continue;
         }
@@ -188,9 +194,11 @@ static evd_uuid write_answer(const struct evd_adoption *adoption, const struct e
         .path = {head.path.items, head.path.count},
         .value = *answer->value,
         .previous = head.current_revision,
+        .previous_pack = head.pack,
         .author = head.author,
         .digest = head.digest};
     head.current_revision = revision.base.id;
+    head.pack = evd_uuid_nil();
     EVD_INSERT_RECORD(call, annotation_revision, &revision);
     EVD_PUT_RECORD(call, annotation_head, &head);
     return revision.base.id;
@@ -216,8 +224,9 @@ static void write_version(const struct evd_adoption *adoption, const struct evd_
         .changed_count = (int64_t)content->count,
         .saved_at = call->now_ms,
         .adopted_by = call->ids.operation};
-    struct evd_pin_map map = {.base.id = version.base.id,
-                              .pins = evd_pins_pack((struct evd_pins){content->pins, content->count})};
+    struct evd_pin_map map = evd_pin_map_of((struct evd_pins){content->pins, content->count}, NULL, content->packs,
+                                            content->count, evd_call_arena(call));
+    map.base.id = version.base.id;
     EVD_INSERT_RECORD(call, form_session_version, &version);
     EVD_INSERT_RECORD(call, pin_map, &map);
 }

@@ -8,6 +8,7 @@
 #include "evidenced/domain/form_change.h"
 #include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/revisions.h"
 
 enum { SESSIONS = 50, USUAL_ANSWERS = 2000 }; /* of one step; a single session may have more answers */
 
@@ -35,6 +36,7 @@ static evd_uuid pin_map_of(const struct evd_phase_step *step, size_t at, evd_uui
 
 static void read_revisions(struct evd_call *call, struct evd_phase_step *step, evd_uuid form, struct batch *batch) {
     const struct evd_pin_map *maps[SESSIONS] = {0};
+    struct evd_revision_reads reads = {0};
     for (size_t i = 0; i < step->count; i++)
         EVD_WANT(call, PIN_MAP, pin_map_of(step, i, form), &maps[i]);
     evd_reader_fetch(call);
@@ -44,11 +46,11 @@ static void read_revisions(struct evd_call *call, struct evd_phase_step *step, e
         if (maps[i] == NULL || !evd_pins_unpack(maps[i]->pins, &pins)) continue;
         for (size_t at = 0; at < pins.count; at++) {
             batch->answers[batch->count].owner = i;
-            EVD_WANT(call, ANNOTATION_REVISION, pins.items[at].revision, &batch->answers[batch->count++].revision);
+            evd_revision_want_pinned(call, &reads, maps[i], &pins.items[at], &batch->answers[batch->count++].revision);
         }
         if (batch->count >= USUAL_ANSWERS) step->count = i + 1;
     }
-    evd_reader_fetch(call);
+    evd_revisions_fetch(call, &reads);
 }
 
 void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
@@ -63,10 +65,12 @@ void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
         if (answer->revision != NULL && evd_option_mappings_cover(mappings, answer->revision->question))
             EVD_WANT(call, ANNOTATION_HEAD, answer->revision->head, &answer->head);
     evd_reader_fetch(call);
+    struct evd_revision_reads reads = {0};
     /* The current revision, not the pinned one: an earlier publication or pass may have mapped it already. */
     for (struct pinned_answer *answer = batch->answers; answer < end; answer++)
         if (answer->head != NULL)
-            EVD_WANT(call, ANNOTATION_REVISION, answer->head->current_revision, &answer->revision);
+            evd_revision_want(call, &reads, answer->head->current_revision, answer->head->pack, &answer->revision);
+    evd_revisions_fetch(call, &reads);
 }
 
 static void write_mapped(struct evd_call *call, const struct pinned_answer *answer, struct evd_answer_value value) {
@@ -74,6 +78,8 @@ static void write_mapped(struct evd_call *call, const struct pinned_answer *answ
     struct evd_annotation_revision revision = *answer->revision;
     struct evd_sha256 digest = evd_revision_digest(&value, revision.notes, EVD_QUOTES(revision.quotes));
     revision.previous = head.current_revision;
+    revision.previous_pack = head.pack;
+    head.pack = evd_uuid_nil();
     revision.seq = ++head.revision_seq;
     revision.base.id = head.current_revision = evd_revision_id(head.base.id, revision.seq, call->ids.operation);
     revision.digest = head.digest = (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes};

@@ -3,6 +3,7 @@
  */
 #include "commands/session/views.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/revisions.h"
 
 struct change {
     const struct evd_annotation_revision *before, *after; /* NULL: there was no answer, or is none */
@@ -22,15 +23,19 @@ static bool unpack(const struct evd_pin_map *map, struct evd_pins *ret_pins) {
     return map != NULL && evd_pins_unpack(map->pins, ret_pins);
 }
 
-static void want_changed(struct evd_call *call, struct changes *state) {
+static void read_changed(struct evd_call *call, struct changes *state) {
+    struct evd_revision_reads reads = {0};
     state->count = evd_pins_changed(state->base_pins, state->pins);
     state->places = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin_change, state->count);
     state->items = EVD_NEW_ARRAY(evd_call_arena(call), struct change, state->count);
     evd_pins_changes(state->base_pins, state->pins, state->places);
     for (size_t i = 0; i < state->count; i++) {
-        EVD_WANT(call, ANNOTATION_REVISION, state->places[i].before, &state->items[i].before);
-        EVD_WANT(call, ANNOTATION_REVISION, state->places[i].after, &state->items[i].after);
+        const struct evd_pin *before = evd_pins_find(state->base_pins, state->places[i].context);
+        const struct evd_pin *after = evd_pins_find(state->pins, state->places[i].context);
+        if (before != NULL) evd_revision_want_pinned(call, &reads, state->base_map, before, &state->items[i].before);
+        if (after != NULL) evd_revision_want_pinned(call, &reads, state->map, after, &state->items[i].after);
     }
+    evd_revisions_fetch(call, &reads);
 }
 
 static void changes_read(struct evd_call *call) {
@@ -46,9 +51,7 @@ static void changes_read(struct evd_call *call) {
     EVD_WANT(call, PIN_MAP, state->version->base_version, &state->base_map);
     evd_reader_fetch(call);
     state->corrupt = !unpack(state->map, &state->pins) || (!is_first && !unpack(state->base_map, &state->base_pins));
-    if (state->corrupt) return;
-    want_changed(call, state);
-    evd_reader_fetch(call);
+    if (!state->corrupt) read_changed(call, state);
 }
 
 static bool is_whole(const struct evd_pin_change *place, const struct change *change) {

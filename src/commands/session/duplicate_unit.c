@@ -34,14 +34,16 @@ static bool is_within(const struct evd_annotation_revision *revision, const stru
     return true;
 }
 
-static void read_sources(struct evd_call *call, struct duplication *state, struct evd_pins pins) {
+static void read_sources(struct evd_call *call, struct duplication *state, const struct evd_pin_map *map,
+                         struct evd_pins pins) {
+    struct evd_revision_reads reads = {0};
     const struct evd_answer_place *source = state->request->source;
     struct evd_text new_id = id_text(call, state->request->instance);
     state->sources = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, pins.count);
     state->instances.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_text, pins.count);
     for (size_t i = 0; i < pins.count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, pins.items[i].revision, &state->sources[i]);
-    evd_reader_fetch(call);
+        evd_revision_want_pinned(call, &reads, map, &pins.items[i], &state->sources[i]);
+    evd_revisions_fetch(call, &reads);
     if (state->definition == NULL || !is_of_kind(state, source->question, EVD_QUESTION_UNIT) ||
         !evd_answer_is_element(source->question, source->path.items, source->path.count))
         return;
@@ -106,7 +108,7 @@ static void duplicate_read(struct evd_call *call) {
         evd_pins_unpack(map->pins, &pins)) {
         save->form_version = base->form_version_seq;
         evd_reader_want_definition(call, base->form_version, &state->definition);
-        read_sources(call, state, pins);
+        read_sources(call, state, map, pins);
     }
     save->answers.count = state->id_is_taken ? 0 : state->count;
     save->answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_answer_change, state->count);

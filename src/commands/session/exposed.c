@@ -2,6 +2,7 @@
 
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/revisions.h"
 
 void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const evd_uuid *asked, size_t count) {
     exposed->asked = asked;
@@ -13,13 +14,21 @@ void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const 
 }
 
 void evd_exposed_want_heads(struct evd_call *call, struct evd_exposed *exposed) {
+    exposed->packs = evd_revisions_search(call, (struct evd_revision_search){.study = evd_path_study(call),
+                                                                             .ids = exposed->asked,
+                                                                             .count = exposed->count,
+                                                                             .revisions = exposed->revisions});
     for (size_t i = 0; i < exposed->count; i++)
         if (exposed->revisions[i] != NULL)
             EVD_WANT(call, ANNOTATION_HEAD, exposed->revisions[i]->head, &exposed->heads[i]);
 }
 
+struct shown {
+    evd_uuid revision, pack;
+};
+
 static int by_id(const void *a, const void *b) {
-    return evd_uuid_compare(*(const evd_uuid *)a, *(const evd_uuid *)b);
+    return evd_uuid_compare(((const struct shown *)a)->revision, ((const struct shown *)b)->revision);
 }
 
 static bool is_of_others(struct evd_call *call, const struct evd_exposed *exposed, size_t at) {
@@ -31,18 +40,20 @@ static bool is_of_others(struct evd_call *call, const struct evd_exposed *expose
 
 size_t evd_exposed_write(struct evd_call *call, const struct evd_exposed *exposed, evd_uuid session, evd_uuid version,
                          int64_t version_seq, bool late) {
-    evd_uuid *shown = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, exposed->count);
+    struct shown *shown = EVD_NEW_ARRAY(evd_call_arena(call), struct shown, exposed->count);
     size_t count = 0, distinct = 0;
     for (size_t i = 0; i < exposed->count; i++)
-        if (is_of_others(call, exposed, i)) shown[count++] = exposed->asked[i];
+        if (is_of_others(call, exposed, i))
+            shown[count++] = (struct shown){.revision = exposed->asked[i], .pack = exposed->packs[i]};
     if (count > 1) qsort(shown, count, sizeof *shown, by_id);
     for (size_t i = 0; i < count; i++) {
-        if (i > 0 && evd_uuid_equal(shown[i], shown[i - 1])) continue;
-        struct evd_exposure exposure = {.base.id = evd_exposure_id(version, shown[i]),
+        if (i > 0 && evd_uuid_equal(shown[i].revision, shown[i - 1].revision)) continue;
+        struct evd_exposure exposure = {.base.id = evd_exposure_id(version, shown[i].revision),
                                         .session = session,
                                         .version_id = version,
                                         .version_seq = version_seq,
-                                        .revision = shown[i],
+                                        .revision = shown[i].revision,
+                                        .pack = shown[i].pack,
                                         .late = late,
                                         .recorded_at = call->now_ms};
         EVD_INSERT_ONCE(call, exposure, &exposure);

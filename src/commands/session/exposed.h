@@ -11,13 +11,14 @@ struct evd_exposed {
     const evd_uuid *asked; /* NULL: the client did not say whether anything was shown */
     size_t count;
     const struct evd_annotation_revision **revisions;
+    const evd_uuid *packs; /* of the revisions */
     const struct evd_annotation_head **heads;
 };
 
 /** Name the revisions in the command's first reads. Borrows `asked`. */
 void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const evd_uuid *asked, size_t count);
 
-/** Name what they belong to, in its second. */
+/** After those reads: find the revisions that are in packs, and name the heads of all. */
 void evd_exposed_want_heads(struct evd_call *call, struct evd_exposed *exposed);
 
 /**

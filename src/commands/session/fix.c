@@ -8,6 +8,7 @@
 
 struct fix {
     struct evd_session_reads read;
+    struct evd_revision_reads revisions;
     struct evd_changed_answer *named;
     struct evd_answer_change *asked;                 /* of named: what the request declares of each */
     const struct evd_annotation_revision **declared; /* the revision the person saw, when it is not the head's now */
@@ -60,7 +61,8 @@ static void want_values(struct evd_call *call) {
         bool moved = !evd_uuid_equal(answer->head->current_revision, request->answers.items[i].revision);
         answer->effect = moved ? EVD_ANSWER_STALE : EVD_ANSWER_SAME;
         answer->pinned = answer->head->current_revision;
-        EVD_WANT(call, ANNOTATION_REVISION, answer->pinned, &answer->current);
+        answer->pack = answer->head->pack;
+        evd_revision_want(call, &state->revisions, answer->pinned, answer->pack, &answer->current);
         if (moved) EVD_WANT(call, ANNOTATION_REVISION, request->answers.items[i].revision, &state->declared[i]);
     }
     evd_exposed_want_heads(call, &state->exposed);
@@ -82,7 +84,20 @@ static void want_kept(struct evd_call *call, struct fix *state) {
     if (!state->read.is_pinned) return;
     state->kept = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, base.count);
     for (size_t i = 0; i < base.count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, base.items[i].revision, &state->kept[i]);
+        evd_revision_want_pinned(call, &state->revisions, state->read.base_map, &base.items[i], &state->kept[i]);
+}
+
+/* What the person saw, where that is not a record of its own. */
+static void search_declared(struct evd_call *call, struct fix *state) {
+    evd_uuid *ids = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, state->count);
+    for (size_t i = 0; i < state->count; i++)
+        if (state->named[i].head != NULL && state->named[i].effect == EVD_ANSWER_STALE)
+            ids[i] = state->asked[i].base_revision;
+    (void)evd_revisions_search(call, (struct evd_revision_search){.study = state->read.study,
+                                                                  .is_own = true,
+                                                                  .ids = ids,
+                                                                  .count = state->count,
+                                                                  .revisions = state->declared});
 }
 
 static void fix_read(struct evd_call *call) {
@@ -92,11 +107,10 @@ static void fix_read(struct evd_call *call) {
         want_heads(call);
         evd_reader_fetch(call);
         want_values(call);
-        evd_reader_fetch(call);
     }
-    if (!moves_references(state)) return;
-    want_kept(call, state);
-    evd_reader_fetch(call);
+    if (moves_references(state)) want_kept(call, state);
+    evd_revisions_fetch(call, &state->revisions);
+    search_declared(call, state);
 }
 
 /* Refuse. */

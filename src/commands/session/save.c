@@ -13,6 +13,7 @@
 struct save {
     struct evd_save_options options;
     struct evd_session_reads read;
+    struct evd_revision_reads revisions;
     struct evd_changed_answer *changed;
     size_t changed_count;
     struct evd_pin *changes; /* of pins: the changed answers, then the withdrawn ones */
@@ -119,7 +120,8 @@ static void want_pinned(struct evd_call *call, struct save *state) {
         if (replaced != NULL) state->skipped[replaced - base.items] = true;
     }
     for (size_t i = 0; i < base.count; i++)
-        if (!state->skipped[i]) EVD_WANT(call, ANNOTATION_REVISION, base.items[i].revision, &state->pinned[i]);
+        if (!state->skipped[i])
+            evd_revision_want_pinned(call, &state->revisions, state->read.base_map, &base.items[i], &state->pinned[i]);
 }
 
 static void want_revisions(struct evd_call *call) {
@@ -134,7 +136,8 @@ static void want_revisions(struct evd_call *call) {
         if (EVD_CANARY(STALE_ANSWER_TAKEN) && answer->head != NULL && answer->effect == EVD_ANSWER_STALE)
             answer->effect = EVD_ANSWER_REVISE;
         if (answer->effect == EVD_ANSWER_STALE && answer->head != NULL && !answer->head->taken_back)
-            EVD_WANT(call, ANNOTATION_REVISION, answer->head->current_revision, &answer->current);
+            evd_revision_want(call, &state->revisions, answer->head->current_revision, answer->head->pack,
+                              &answer->current);
     }
     evd_exposed_want_heads(call, &state->exposed);
     want_pinned(call, state);
@@ -168,6 +171,7 @@ struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_o
     struct save *state = EVD_CALL_STATE(call, save);
     state->options = options;
     evd_session_read(call, &state->read, bases_of(call), want_answers, want_revisions);
+    evd_revisions_fetch(call, &state->revisions);
     read_taken_back(call, state);
     return &state->read;
 }
@@ -306,7 +310,9 @@ void evd_save_keep(struct evd_call *call) {
 
 /* Derive. */
 
-static void write_revision(struct evd_call *call, const struct evd_changed_answer *answer, int64_t seq) {
+/* Returns its pack. */
+static evd_uuid write_revision(struct evd_call *call, struct evd_revision_writer *writer,
+                               const struct evd_changed_answer *answer, int64_t seq) {
     struct evd_annotation_revision revision = {
         .base.id = answer->pinned,
         .head = answer->head_id,
@@ -316,17 +322,19 @@ static void write_revision(struct evd_call *call, const struct evd_changed_answe
         .notes = answer->asked->notes,
         .quotes = EVD_QUOTES_INIT(answer->asked->quotes),
         .previous = answer->head == NULL ? evd_uuid_nil() : answer->head->current_revision,
+        .previous_pack = answer->head == NULL ? evd_uuid_nil() : answer->head->pack,
         .author = call->caller,
         .digest = {(const char *)answer->digest.bytes, sizeof answer->digest.bytes}};
     const struct save *state = call->state;
     if (state->options.copied_from != NULL) revision.copied_from = state->options.copied_from[answer - state->changed];
     revision.path.items = answer->asked->path.items;
     revision.path.count = answer->asked->path.count;
-    if (!EVD_CANARY(REVISION_NOT_WRITTEN)) EVD_INSERT_RECORD(call, annotation_revision, &revision);
+    return EVD_CANARY(REVISION_NOT_WRITTEN) ? evd_uuid_nil() : evd_revision_write(call, writer, &revision);
 }
 
-static void write_answer(struct evd_call *call, const struct evd_changed_answer *answer) {
+static void write_answer(struct evd_call *call, struct evd_revision_writer *writer, struct evd_changed_answer *answer) {
     if (answer->effect == EVD_ANSWER_SAME) {
+        answer->pack = answer->head->pack;
         evd_taken_back_return(call, answer->head);
         return;
     }
@@ -344,7 +352,7 @@ static void write_answer(struct evd_call *call, const struct evd_changed_answer 
     head.taken_back = false;
     head.revision_seq++;
     head.digest = (struct evd_text){(const char *)answer->digest.bytes, sizeof answer->digest.bytes};
-    write_revision(call, answer, head.revision_seq);
+    head.pack = answer->pack = write_revision(call, writer, answer, head.revision_seq);
     if (answer->head != NULL)
         EVD_REPLACE_RECORD(call, annotation_head, &head);
     else
@@ -354,14 +362,17 @@ static void write_answer(struct evd_call *call, const struct evd_changed_answer 
 struct evd_session_receipt *evd_save_write(struct evd_call *call) {
     const struct evd_save_request *request = options_of(call)->request;
     const struct save *state = call->state;
+    struct evd_revision_writer writer = {.version = evd_session_next_version_id(call, &state->read)};
     for (size_t i = 0; i < state->changed_count; i++)
-        write_answer(call, &state->changed[i]);
+        write_answer(call, &writer, &state->changed[i]);
+    evd_revision_writer_flush(call, &writer);
     evd_taken_back_write(call, &state->taken_back, state->pins);
     struct evd_session_outcome outcome = {.kind = is_complete(call) ? EVD_VERSION_COMPLETE : EVD_VERSION_SAVE,
                                           .stage = request->stage,
                                           .form_version = request->form_version,
                                           .pins = state->pins,
                                           .changes = {state->changes, state->change_count},
+                                          .pack_count = writer.pack_count,
                                           .exposed = &state->exposed};
     return evd_session_write(call, &state->read, &outcome, state->changed, state->changed_count);
 }

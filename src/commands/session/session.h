@@ -13,6 +13,7 @@
 #include "evidenced/domain/external.h"
 #include "evidenced/domain/pins.h"
 #include "evidenced/domain/session.h"
+#include "evidenced/workflow/revisions.h"
 
 /* One answer the request changes. */
 struct evd_changed_answer {
@@ -22,7 +23,7 @@ struct evd_changed_answer {
     const struct evd_annotation_head *head;        /* NULL: none yet */
     const struct evd_annotation_revision *current; /* the head's, read only when it is in the way */
     enum evd_answer_effect effect;
-    evd_uuid pinned; /* the revision the new version pins */
+    evd_uuid pinned, pack; /* the revision the new version pins, and where it is */
 };
 
 /* An attempt of any command on a session. */
@@ -110,7 +111,11 @@ struct evd_session_outcome {
     struct evd_pins pins;
     const struct evd_exposed *exposed;
     struct evd_pins changes; /* the paths that a Save answers or withdraws */
+    int64_t pack_count;      /* of revision packs that were written for it */
 };
+
+/** The id of the version that the command writes. */
+evd_uuid evd_session_next_version_id(const struct evd_call *call, const struct evd_session_reads *read);
 
 /** Write version, pin map, session head, draft, study; return the receipt, rendered if it is the command's own. */
 struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,

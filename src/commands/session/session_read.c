@@ -165,7 +165,8 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
     if (want_first != NULL) want_first(call);
     evd_reader_fetch(call);
     follow_link(call, read, want_first);
-    read->is_pinned = read->base_map != NULL && evd_pins_unpack(read->base_map->pins, &read->base_pins);
+    read->is_pinned = read->base_map != NULL && evd_pin_map_has_valid_packs(read->base_map) &&
+                      evd_pins_unpack(read->base_map->pins, &read->base_pins);
     bool is_others = !evd_uuid_is_nil(bases.author) && read->session != NULL;
     if (is_others) bases.stage = release_route(read);
     want_stages(call, read, bases.stage);

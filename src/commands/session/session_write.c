@@ -67,9 +67,18 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .exposures_declared = declared,
         .exposures_declared_so_far =
             declared && (read->base_version == NULL || read->base_version->exposures_declared_so_far),
-        .saved_at = call->now_ms};
-    struct evd_pin_map map = {.base.id = session->current_version, .pins = evd_pins_pack(outcome->pins)};
+        .saved_at = call->now_ms,
+        .pack_count = outcome->pack_count};
     EVD_INSERT_RECORD(call, form_session_version, &version);
+}
+
+static void write_pins(struct evd_call *call, const struct evd_session_reads *read, struct evd_pins pins,
+                       evd_uuid version_id, const struct evd_changed_answer *changed, size_t changed_count) {
+    struct evd_pin_pack *packs = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin_pack, changed_count);
+    for (size_t i = 0; i < changed_count; i++)
+        packs[i] = (struct evd_pin_pack){.context = changed[i].context, .pack = changed[i].pack};
+    struct evd_pin_map map = evd_pin_map_of(pins, read->base_map, packs, changed_count, evd_call_arena(call));
+    map.base.id = version_id;
     EVD_INSERT_RECORD(call, pin_map, &map);
     if (EVD_CANARY(PINS_WRITTEN_TWICE)) EVD_INSERT_RECORD(call, pin_map, &map);
 }
@@ -126,13 +135,19 @@ static void answer(struct evd_call *call, struct evd_session_receipt *receipt, c
     if (call->command->answer == &evd_type_session_receipt) evd_call_receipt(call, call->command->answer, receipt);
 }
 
+evd_uuid evd_session_next_version_id(const struct evd_call *call, const struct evd_session_reads *read) {
+    int64_t seq = read->session == NULL ? 1 : read->session->version_seq + 1;
+    return evd_session_version_id(read->session_id, seq, call->command_id);
+}
+
 struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
                                               const struct evd_session_outcome *outcome,
                                               const struct evd_changed_answer *changed, size_t changed_count) {
-    int64_t seq = read->session == NULL ? 1 : read->session->version_seq + 1;
-    evd_uuid version_id = evd_session_version_id(read->session_id, seq, call->command_id);
+    evd_uuid version_id = evd_session_next_version_id(call, read);
     const struct evd_form_session *session = write_session(call, read, outcome, version_id);
+    int64_t seq = session->version_seq;
     write_version(call, read, outcome, session);
+    write_pins(call, read, outcome->pins, version_id, changed, changed_count);
     if (!EVD_CANARY(EXPOSURES_NOT_KEPT))
         (void)evd_exposed_write(call, outcome->exposed, session->base.id, version_id, seq, false);
     struct evd_session_receipt receipt = {.command_id = call->command_id,

@@ -80,6 +80,7 @@ static const struct {
     {98, "rankingChange"},
     {30, "studyEvent"},
     {31, "duplicatePair"},
+    {32, "revisionPack"},
     {120, "importSource"},
     {121, "externalStep"},
     {122, "flowReport"},

@@ -44,6 +44,7 @@ START_TEST(the_only_texts_in_evidence_are_ids_and_what_reviewers_type) {
                                               EVD_IN_PIN_MAP,
                                               EVD_IN_ANNOTATION_HEAD,
                                               EVD_IN_ANNOTATION_REVISION,
+                                              EVD_IN_REVISION_PACK,
                                               EVD_IN_SESSION_DRAFT,
                                               EVD_IN_DRAFT_COPY,
                                               EVD_IN_DRAFT_EVENT,

@@ -46,4 +46,14 @@ testUpgrade('a rolling upgrade keeps every Save and respects the writer floor', 
   }
   assert.equal((await ben.post(path, body)).status, 200);
   assert.equal((await verified(review))['versions'], 2);
+
+  // The release, no longer ready, still serves whoever reaches it. It knows no revision packs and must not show less.
+  const baseVersion = (await ben.get(review.session())).json.versionId;
+  const { versionId } = (await ben.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion }))).json;
+  for (const caller of [ben, review.admin]) caller.moveTo(released);
+  for (const read of ['', `/versions/${versionId}`, `/versions/${versionId}/changes`]) {
+    await ben.refused('StoreCorrupt', 'GET', review.session() + read);
+  }
+  const exported = await review.admin.get(`${review.path}/forms/${review.form}/exports/answers.csv`).catch(() => null);
+  assert.notEqual(exported?.status, 200); // null: the download was broken off
 });
