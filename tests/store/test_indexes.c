@@ -89,6 +89,22 @@ START_TEST(texts_come_in_byte_order_and_a_prefix_before_what_it_begins) {
 }
 END_TEST
 
+START_TEST(a_path_is_found_behind_any_number_of_other_members) {
+    suite_open();
+    for (unsigned others = 40; others < 56; others++) {
+        bson_t document = BSON_INITIALIZER;
+        for (unsigned i = 0; i < others; i++)
+            bson_append_int32(&document, (char[]){'m', (char)('a' + i / 26), (char)('a' + i % 26)}, 3, 1);
+        bson_append_utf8(&document, "name", -1, "late", -1);
+        struct evd_image image = image_of_bson(&arena, &document, 0);
+        bson_destroy(&document);
+        ck_assert_int_eq(WRITE(inserting(thing_key(others), image)), EVD_STORE_OK);
+    }
+    ck_assert_str_eq(found_equal(BY_NAME, text_value("late")), "40 41 42 43 44 45 46 47 48 49 50 51 52 53 54 55");
+    suite_close();
+}
+END_TEST
+
 START_TEST(a_text_with_zero_bytes_sorts_as_its_bytes_do) {
     suite_open();
     const struct evd_text names[] = {EVD_TEXT_INIT("a"),     EVD_TEXT_INIT("a\0"),   EVD_TEXT_INIT("a\0b"),
@@ -423,4 +439,5 @@ EVD_TEST_MAIN("store: indexes", entries_come_by_value_then_by_id_forwards_and_ba
               a_value_of_a_kind_that_is_not_indexed_makes_no_entry, dotted_paths_reach_into_documents,
               a_path_through_an_array_makes_one_entry_an_element, a_replacement_moves_adds_and_drops_entries,
               elements_that_repeat_or_change_places_keep_their_one_entry, a_deletion_drops_all_entries,
-              a_swap_keeps_the_indexes_too, another_projects_documents_are_never_seen, indexes_survive_a_restart)
+              a_swap_keeps_the_indexes_too, another_projects_documents_are_never_seen, indexes_survive_a_restart,
+              a_path_is_found_behind_any_number_of_other_members)

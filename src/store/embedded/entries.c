@@ -5,13 +5,23 @@
 
 #include <bson/bson.h>
 
-enum { FIRST_BYTES = 4096, FIRST_ENTRIES = 32 };
+enum { FIRST_BYTES = 4096, FIRST_ENTRIES = 32, LISTED_MEMBERS = 48 };
+
+/* The first members of a document. Every path of every index starts at one, and stepping over a member is slow. */
+struct top_members {
+    size_t count;
+    struct {
+        bson_iter_t at;
+        struct evd_text name;
+    } items[LISTED_MEMBERS];
+    bson_iter_t rest; /* before the member that follows those listed */
+};
 
 struct extraction {
     struct evd_entries *entries;
     const struct evd_index *index;
     const struct evd_key *key;
-    const bson_t *document;
+    const struct top_members *top;
     int array_path; /* the one path that passed through an array; −1: none yet */
     uint8_t *bytes; /* the entry being built */
 };
@@ -73,16 +83,15 @@ static bool value_read(const bson_iter_t *at, struct evd_value *ret_value) {
 
 static enum evd_entries_status walk(struct extraction *x, bson_iter_t *members, const char *path, int number,
                                     size_t used_bytes);
+static enum evd_entries_status walk_from_top(struct extraction *x, int number, size_t used_bytes);
 
 /* A value of path `number` is found: go on with the next path from the top, or the entry is complete. */
 static enum evd_entries_status value_take(struct extraction *x, const bson_iter_t *at, int number, size_t used_bytes) {
     struct evd_value value;
-    bson_iter_t top;
     if (!value_read(at, &value)) return EVD_ENTRIES_OK;
     used_bytes += evd_index_value_encode(&value, x->bytes + used_bytes);
     if (++number == x->index->path_count) return entry_add(x, used_bytes);
-    if (!bson_iter_init(&top, x->document)) return EVD_ENTRIES_MALFORMED;
-    return walk(x, &top, x->index->paths[number], number, used_bytes);
+    return walk_from_top(x, number, used_bytes);
 }
 
 /* rest: the path below, NULL when it ends here. */
@@ -108,17 +117,44 @@ static enum evd_entries_status array_take(struct extraction *x, const bson_iter_
     return elements.err_off == 0 ? EVD_ENTRIES_OK : EVD_ENTRIES_MALFORMED;
 }
 
+/* behind_name: what follows the member's name in the path. */
+static enum evd_entries_status member_take(struct extraction *x, const bson_iter_t *at, const char *behind_name,
+                                           int number, size_t used_bytes) {
+    const char *rest = *behind_name == '\0' ? NULL : behind_name + 1;
+    return BSON_ITER_HOLDS_ARRAY(at) ? array_take(x, at, rest, number, used_bytes)
+                                     : node_take(x, at, rest, number, used_bytes);
+}
+
 static enum evd_entries_status walk(struct extraction *x, bson_iter_t *members, const char *path, int number,
                                     size_t used_bytes) {
     size_t name_bytes = strcspn(path, ".");
-    const char *rest = path[name_bytes] == '\0' ? NULL : path + name_bytes + 1;
     while (bson_iter_next(members)) {
         const char *name = bson_iter_key(members);
         if (bson_iter_key_len(members) != name_bytes || memcmp(name, path, name_bytes) != 0) continue;
-        return BSON_ITER_HOLDS_ARRAY(members) ? array_take(x, members, rest, number, used_bytes)
-                                              : node_take(x, members, rest, number, used_bytes);
+        return member_take(x, members, path + name_bytes, number, used_bytes);
     }
     return members->err_off == 0 ? EVD_ENTRIES_OK : EVD_ENTRIES_MALFORMED;
+}
+
+static enum evd_entries_status walk_from_top(struct extraction *x, int number, size_t used_bytes) {
+    const struct top_members *top = x->top;
+    const char *path = x->index->paths[number];
+    size_t name_bytes = strcspn(path, ".");
+    for (size_t i = 0; i < top->count; i++)
+        if (top->items[i].name.size_bytes == name_bytes && memcmp(top->items[i].name.bytes, path, name_bytes) == 0)
+            return member_take(x, &top->items[i].at, path + name_bytes, number, used_bytes);
+    if (top->count < LISTED_MEMBERS) return top->rest.err_off == 0 ? EVD_ENTRIES_OK : EVD_ENTRIES_MALFORMED;
+    bson_iter_t rest = top->rest;
+    return walk(x, &rest, path, number, used_bytes);
+}
+
+static bool top_members_list(const bson_t *document, struct top_members *top) {
+    if (!bson_iter_init(&top->rest, document)) return false;
+    for (top->count = 0; top->count < LISTED_MEMBERS && bson_iter_next(&top->rest); top->count++) {
+        top->items[top->count].name = (struct evd_text){bson_iter_key(&top->rest), bson_iter_key_len(&top->rest)};
+        top->items[top->count].at = top->rest;
+    }
+    return true;
 }
 
 static int entry_compare(const uint8_t *a, size_t a_bytes, const uint8_t *b, size_t b_bytes) {
@@ -146,7 +182,8 @@ enum evd_entries_status evd_entries_collect(struct evd_entries *entries, const s
                                             const struct evd_key *key, const struct evd_image *image) {
     uint8_t bytes[EVD_INDEX_KEY_BYTES];
     bson_t document;
-    bson_iter_t top;
+    struct top_members top;
+    bool is_listed = false; /* most collections have no index */
     entries->size_bytes = 0;
     entries->count = 0;
     if (image->size_bytes == 0) return EVD_ENTRIES_OK;
@@ -154,11 +191,12 @@ enum evd_entries_status evd_entries_collect(struct evd_entries *entries, const s
     for (size_t i = 0; i < catalogue->index_count; i++) {
         const struct evd_index *index = &catalogue->indexes[i];
         if (index->on != key->in) continue;
+        if (!is_listed && !top_members_list(&document, &top)) return EVD_ENTRIES_MALFORMED;
+        is_listed = true;
         struct extraction x = {
-            .entries = entries, .index = index, .key = key, .document = &document, .array_path = -1, .bytes = bytes};
+            .entries = entries, .index = index, .key = key, .top = &top, .array_path = -1, .bytes = bytes};
         size_t used_bytes = evd_index_head_encode(index->number, key->project, x.bytes);
-        if (!bson_iter_init(&top, &document)) return EVD_ENTRIES_MALFORMED;
-        enum evd_entries_status status = walk(&x, &top, index->paths[0], 0, used_bytes);
+        enum evd_entries_status status = walk_from_top(&x, 0, used_bytes);
         if (status != EVD_ENTRIES_OK) return status;
     }
     sort_and_merge(entries);
