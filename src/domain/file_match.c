@@ -17,6 +17,7 @@ struct clue {
     struct evd_file_match *file;
     enum evd_file_match_basis basis;
     size_t strength;
+    bool is_mention; /* counts only beside a match of the name's first word */
     struct clue *next;
 };
 
@@ -161,13 +162,24 @@ static void add_words(struct evd_file_matcher *matcher, struct evd_text stem, st
     }
 }
 
-/* Empty when it may be a year, as in `2019 Smith`. */
-static struct evd_text first_word(struct evd_text stem) {
-    size_t end = 0;
+static bool may_be_year(struct evd_text word) {
     uint64_t year;
-    while (end < stem.size_bytes && stem.bytes[end] != ' ' && stem.bytes[end] != '_')
-        end++;
-    return slice(stem, 0, evd_text_to_u64(slice(stem, 0, end), &year) && year >= 1900 && year <= 2099 ? 0 : end);
+    return evd_text_to_u64(word, &year) && year >= 1900 && year <= 2099;
+}
+
+/* Each word may be a custom id, except a year, as in `2019 Smith`, and a number in the text, as in `12 Doe 6 weeks`. */
+static void add_custom_ids(struct evd_file_matcher *matcher, struct evd_file_match *file, struct evd_text stem) {
+    bool is_in_text = false;
+    for (size_t start = 0, end = 0; start < stem.size_bytes; start = ++end) {
+        while (end < stem.size_bytes && strchr(" _,+&", stem.bytes[end]) == NULL)
+            end++;
+        struct evd_text word = slice(stem, start, end), key = key_of(word, matcher->clues.arena);
+        if (may_be_year(start == 0 ? word : key) || (is_in_text && is_number(key))) continue;
+        add_clue(
+            matcher, "customId", key,
+            (struct clue){.file = file, .basis = EVD_FILE_BY_NAME, .strength = BY_FIRST_WORD, .is_mention = start > 0});
+        is_in_text |= start > 0 && key.size_bytes > 0 && !is_number(key) && !evd_text_equal(key, EVD_TEXT("and"));
+    }
 }
 
 static void add_name(struct evd_file_matcher *matcher, struct evd_file_match *file, struct evd_text name) {
@@ -181,8 +193,7 @@ static void add_name(struct evd_file_matcher *matcher, struct evd_file_match *fi
     add_clue(matcher, "doi", key, by_name);
     if (key.size_bytes >= MIN_DOI_SUFFIX_BYTES) add_clue(matcher, "doiSuffix", key, by_name);
     add_words(matcher, unmarked, by_name);
-    add_clue(matcher, "customId", key_of(first_word(unmarked), arena),
-             (struct clue){.file = file, .basis = EVD_FILE_BY_NAME, .strength = BY_FIRST_WORD});
+    add_custom_ids(matcher, file, unmarked);
 }
 
 void evd_file_matcher_init(struct evd_file_matcher *matcher, struct evd_file_match *files, size_t count,
@@ -218,19 +229,28 @@ static size_t strength_of(const struct offer *offer, const struct clue *clue) {
     return clue->basis == EVD_FILE_BY_DOI && has_title ? BY_DOI_AND_TITLE : clue->strength;
 }
 
+static void add_once(evd_uuid studies[static EVD_FILE_CANDIDATES], size_t *count, evd_uuid study) {
+    for (size_t i = 0; i < *count; i++)
+        if (evd_uuid_equal(studies[i], study)) return;
+    if (*count < EVD_FILE_CANDIDATES) studies[(*count)++] = study;
+}
+
 static void add_candidate(const struct offer *offer, const struct clue *clue) {
     struct evd_file_match *file = clue->file;
     size_t strength = strength_of(offer, clue);
     if (strength == 0 || strength < file->strength) return;
-    if (strength > file->strength) {
+    if (strength > file->strength && !clue->is_mention) {
         file->strength = strength;
         file->basis = clue->basis;
         if (clue->basis == EVD_FILE_BY_PATH) file->kind = EVD_FILE_REPORT;
         file->study_count = 0;
     }
-    for (size_t i = 0; i < file->study_count; i++)
-        if (evd_uuid_equal(file->studies[i], offer->target)) return;
-    if (file->study_count < EVD_FILE_CANDIDATES) file->studies[file->study_count++] = offer->target;
+    if (clue->is_mention)
+        add_once(file->mentioned, &file->mentioned_count, offer->target);
+    else
+        add_once(file->studies, &file->study_count, offer->target);
+    for (size_t i = 0; file->strength == BY_FIRST_WORD && i < file->mentioned_count; i++)
+        add_once(file->studies, &file->study_count, file->mentioned[i]);
 }
 
 static void offer_key(const struct offer *offer, const char *kind, struct evd_text key) {

@@ -5,7 +5,8 @@
  *
  *   1. Its path and the study's `pdfRelativePath` end alike, in all components of the shorter. More components win.
  *   2. Its name has the study's DOI, PMID or OpenAlex id, or is its custom id, its id or the end of its DOI.
- *   3. Its name begins with the study's custom id, as in `S12_Smith 2019.pdf`.
+ *   3. Its name begins with the study's custom id, as in `S12_Smith 2019.pdf`. Another study's custom id
+ *      later in that name is as strong, as in `S6 and S2.pdf`.
  *   4. Its first pages have both the study's DOI and its title.
  *   5. They have one of the two.
  *
@@ -24,7 +25,9 @@ struct evd_file_match {
     enum evd_file_kind kind;          /* a report if matched by path, or else as its name suggests */
     enum evd_file_match_basis basis;  /* none without a study */
     evd_uuid studies[EVD_FILE_CANDIDATES];
-    size_t study_count; /* 1: a match. More: ambiguous, and these are the first */
+    size_t study_count;                      /* 1: a match. More: ambiguous, and these are the first */
+    evd_uuid mentioned[EVD_FILE_CANDIDATES]; /* by a later word of the name */
+    size_t mentioned_count;
     size_t strength;
     struct evd_text path_key, title_key;
 };
