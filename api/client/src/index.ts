@@ -1,5 +1,6 @@
 export { Client, type ClientOptions } from './client.js';
 export { type Patience } from './attempts.js';
+export { Autosave, type AutosaveOptions } from './autosave.js';
 export { Claim, Claims, type ClaimOptions, type StagePath } from './claims.js';
 export {
   Commands, type CommandOptions, type Done, type Pending, type Refusal, type Result, type Unanswered, type Unexpected,

@@ -3,6 +3,7 @@
 // Everything that talks to the service runs in turns, one after another; typing never waits. What is typed is kept in
 // this browser before anything is sent, and until the service has it.
 import type { Patience } from '../attempts.js';
+import { Autosave } from '../autosave.js';
 import type { Commands } from '../commands.js';
 import type { TextStore, Timers } from '../environment.js';
 import type { Wire } from '../wire.js';
@@ -53,7 +54,7 @@ export type DraftOptions = SessionPath & {
 
 export type Opened = { outcome: 'Done'; draft: Draft } | ReadFailure;
 
-const DEFAULTS = { debounceMs: 800, longestMs: 5_000, heartbeatMs: 30_000, pollMs: 15_000, handOverMs: 1_000 };
+const DEFAULTS = { heartbeatMs: 30_000, pollMs: 15_000, handOverMs: 1_000 };
 const TAKE_OVER_TRIES = 3;
 
 export class Draft {
@@ -68,13 +69,10 @@ export class Draft {
   readonly #hints: Hints;
   readonly #ends = new AbortController();
   readonly #listeners = new Set<() => void>();
-  readonly #autosave: Alarm;
+  readonly #autosave: Autosave;
   readonly #heartbeat: Alarm;
   readonly #poll: Alarm;
-  #turns: Promise<unknown> = Promise.resolve();
   #state: DraftState;
-  #dirtySince: number | null = null;
-  #notBefore = 0;
   #lookIn: number | null = null; // looking failed: again after so long
 
   private constructor(context: DraftContext, options: DraftOptions, server: DraftServer, local: LocalText, both: Both) {
@@ -92,10 +90,13 @@ export class Draft {
     this.copies = new Copies({
       ...shared, desk, writer: this.#writer, local, turn: run => this.#step(run), onTyped: () => this.#typed(), onDone,
     });
-    this.#autosave = new Alarm(timers, () => void this.#turn(() => this.#write()));
-    this.#heartbeat = new Alarm(timers, () => void this.#turn(() => this.#beat()));
-    this.#poll = new Alarm(timers, () => void this.#turn(() => this.#look()));
-    this.#hints.listen(() => void this.#turn(() => this.#look()), () => this.flush());
+    this.#autosave = new Autosave({
+      timers, debounceMs: options.debounceMs, longestMs: options.longestMs,
+      isDue: () => this.#isDue, write: () => this.#write(), onSettled: () => this.#after(),
+    });
+    this.#heartbeat = new Alarm(timers, () => void this.#autosave.turn(() => this.#beat()));
+    this.#poll = new Alarm(timers, () => void this.#autosave.turn(() => this.#look()));
+    this.#hints.listen(() => void this.#autosave.turn(() => this.#look()), () => this.flush());
     this.#state = this.#snapshot();
   }
 
@@ -113,6 +114,7 @@ export class Draft {
       : { from: (JSON.parse(pending?.body ?? '{}') as Partial<SaveRequest>).baseVersion ?? null, to: resumed.receipt.versionId };
     await restore({ desk: draft.#desk, writer: draft.#writer, server, local, tab: context.tab, timers: context.timers, landed });
     if (pending !== null && resumed !== null) draft.#submitter.resumed(pending, resumed);
+    draft.#autosave.schedule();
     draft.#after();
     return { outcome: 'Done', draft };
   }
@@ -175,7 +177,7 @@ export class Draft {
 
   /** Send what is typed now. Ends when the service has it, or it cannot be brought there for the moment. */
   flush(): Promise<void> {
-    return this.#turn(() => this.#write());
+    return this.#autosave.flush();
   }
 
   save(options: SubmitOptions = {}): Promise<SaveResult> {
@@ -225,16 +227,16 @@ export class Draft {
 
   /** After `refused`, or to look at once: read, and go on. */
   retry(): Promise<void> {
-    return this.#turn(async () => {
+    return this.#autosave.turn(async () => {
       await this.#look();
-      if (this.#writer.block === null) await this.#write();
+      if (this.#writer.block === null) await this.#autosave.write();
     });
   }
 
   /** The network is back, or the page is shown again: do not wait any longer. */
   wake(): void {
-    this.#notBefore = 0;
-    void this.#turn(() => this.#look());
+    this.#autosave.backOff(0);
+    void this.#autosave.turn(() => this.#look());
   }
 
   /** Throw away all that is typed and in no version. The service notes that it was done. */
@@ -257,7 +259,7 @@ export class Draft {
   /** End: no timers, no listening, the lease lapses. What was not sent is kept for the next `open`. */
   close(): void {
     this.#ends.abort();
-    this.#autosave.clear();
+    this.#autosave.close();
     this.#heartbeat.clear();
     this.#poll.clear();
     this.#hints.close();
@@ -267,59 +269,37 @@ export class Draft {
 
   /* Turns. */
 
-  #turn<T>(run: () => Promise<T>): Promise<T> {
-    const turn = this.#turns.then(run);
-    const after = () => this.#after();
-    this.#turns = turn.then(after, after);
-    return turn;
-  }
-
   /** A turn of a draft that is still open. */
   #step(run: () => Promise<StepResult>): Promise<StepResult> {
-    return this.#turn(async () => this.#ends.signal.aborted ? { outcome: 'Blocked', status: 'closed', problem: null } : run());
+    return this.#autosave.turn(async () => this.#ends.signal.aborted ? { outcome: 'Blocked', status: 'closed', problem: null } : run());
   }
 
   /** After each turn: what is to happen next, and when. */
   #after(): void {
-    if (this.#ends.signal.aborted) return;
     const { block } = this.#writer;
-    if (!this.#desk.isDirty) this.#dirtySince = null;
     if (block?.kind === 'readOnly' || this.#lookIn !== null) this.#poll.set(this.#lookIn ?? this.#options.pollMs);
     else this.#poll.clear();
     if (block === null && this.#desk.isHolder) this.#heartbeat.setOnce(this.#options.heartbeatMs);
     else this.#heartbeat.clear();
-    this.#schedule();
     this.#update();
   }
 
   #typed(): void {
     if (this.#ends.signal.aborted) throw new Error('this draft was closed');
     this.#writer.typed();
-    this.#schedule();
+    this.#autosave.schedule();
     this.#update();
   }
 
-  /** Send soon: after a pause in typing, but not put off for ever, and not before the service said to come again. */
-  #schedule(): void {
-    const now = this.#context.timers.now();
-    const isAsked = this.#submitter.isUnsettled || (this.#desk.isDirty && this.#writer.block === null);
-    if (!isAsked) return this.#autosave.clear();
-    this.#dirtySince ??= now;
-    const soon = Math.min(this.#options.debounceMs, this.#dirtySince + this.#options.longestMs - now);
-    this.#autosave.set(Math.max(0, soon, this.#notBefore - now));
+  get #isDue(): boolean {
+    return this.#submitter.isUnsettled || (this.#desk.isDirty && this.#writer.block === null);
   }
 
   async #write(): Promise<void> {
-    if (this.#ends.signal.aborted) return;
-    if (this.#submitter.isUnsettled && !await this.#submitter.findOut()) return this.#wait(this.#submitter.waitMs);
-    this.#dirtySince = null;
+    if (this.#submitter.isUnsettled && !await this.#submitter.findOut()) return this.#autosave.backOff(this.#submitter.waitMs);
     const pushed = await this.#writer.push();
-    if (pushed === 'later') this.#wait(this.#writer.waitMs);
+    if (pushed === 'later') this.#autosave.backOff(this.#writer.waitMs);
     if (pushed === 'clean') await this.#submitter.tidy();
-  }
-
-  #wait(ms: number): void {
-    this.#notBefore = this.#context.timers.now() + ms;
   }
 
   async #beat(): Promise<void> {
@@ -328,12 +308,12 @@ export class Draft {
 
   /** Something may have happened elsewhere. */
   async #look(): Promise<void> {
-    if (this.#submitter.isUnsettled || (this.#desk.isDirty && this.#writer.block === null)) return this.#write();
+    if (this.#isDue) return this.#autosave.write();
     this.#lookIn = await this.#writer.refresh() === 'later' ? this.#writer.waitMs : null;
   }
 
   #submit(name: SubmitName, options: SubmitOptions, more?: SubmitMore): Promise<SaveResult> {
-    return this.#turn(() => this.#submitter.submit(name, options, more));
+    return this.#autosave.turn(() => this.#submitter.submit(name, options, more));
   }
 
   /** By the generation seen: somebody who took over meanwhile is seen first. */
