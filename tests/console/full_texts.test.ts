@@ -124,14 +124,14 @@ story('full texts are attached and read', async () => {
   await page.getByText('text.pdf', { exact: true }).waitFor({ state: 'detached' });
 
   mkdirSync(join(folder, 'old'));
-  const files = { 'download.pdf': 'text', 'old/scan.pdf': 'jpeg2000', 'Doe 31986264.pdf': 'fax', 'twin.pdf': 'encrypted', 'broken.pdf': 'damaged', '.hidden': 'fax' };
+  const files = { 'download.pdf': 'text', 'old/scan.pdf': 'jpeg2000', 'Doe 31986264.pdf': 'fax', 'twin.pdf': 'encrypted', 'old/31986264.pdf': 'damaged', '.hidden': 'fax' };
   for (const [path, name] of Object.entries(files)) writeFileSync(join(folder, path), pdf(name));
   await go('full-texts');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a folder')]);
   await chooser.setFiles(folder);
-  await sees(page, '5 files: 3 ready to upload, 2 without a study.');
+  await sees(page, '5 files: 3 ready to upload, 2 unreadable.');
   assert.deepEqual(await card(page, 'Upload a folder').locator('.badge').allInnerTexts(),
-    ['No study found', 'Choose the study', 'Matched by its name', 'Matched by DOI and title', 'Matched by its path']);
+    ['Cannot be read', 'Cannot be read', 'Matched by its name', 'Matched by DOI and title', 'Matched by its path']);
   await audit(page, 'folder');
   await page.route(/name=scan/, route => route.fulfill({ status: 400 }), { times: 1 });
   await click(page, 'Upload 3 files');
@@ -146,7 +146,7 @@ story('full texts are attached and read', async () => {
   await click(page, 'Find');
   await click(page, 'Choose');
   await click(page, 'Upload 2 files');
-  await sees(page, '5 files: 4 attached, 1 without a study.');
+  await sees(page, '5 files: 4 attached, 1 unreadable.');
   const reports = await Promise.all(review.studies.map(async study => (await body(ada.get(`${review.path}/studies/${study}/files`))).items[0]?.name));
   assert.deepEqual(reports, ['download.pdf', 'scan.pdf', 'Doe 31986264.pdf', undefined, 'twin.pdf']);
   assert.deepEqual((await download(page, page, 'Export as RIS')).match(/(?<=^TI {2}- ).*/gm), ['A trial that nobody can find']);
@@ -164,8 +164,15 @@ story('full texts are attached and read', async () => {
   await go(`screen/${fullTexts.stage}/${scanned}`);
   await ink(page, 'scan.pdf');
   assert.deepEqual(await choices.allTextContents(), ['scan.pdf']);
-  await go(`extract/${extraction}/${scanned}`);
+  await go(`extract/${extraction}/${faxed}`);
+  await sees(page, 'This study is extracted under its main report');
+  assert.deepEqual([await page.getByRole('alert').count(), await page.getByRole('button', { name: 'Complete' }).isDisabled()], [0, true]);
+  await click(page, 'A scanned trial');
   await page.getByLabel('File', { exact: true }).selectOption({ label: 'A faxed trial: Doe 31986264.pdf' });
   await ink(page, 'Doe 31986264.pdf');
   assert.equal(await choices.count(), 2);
+
+  const archive = (name: string) => download(page, page, name).then(zip => zip.includes('files.csv'));
+  await go('exports');
+  assert.deepEqual([await archive('ZIP'), await archive('ZIP with PDFs')], [false, true]);
 });

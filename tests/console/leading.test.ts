@@ -1,7 +1,11 @@
 // The rules behind a review lead's pages. Their stories are in full/.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { whyNotFinal } from '../../web/src/admin/not-final.js';
+import { failureOf } from '../../web/src/api.js';
+import { actionOf } from '../../web/src/audit/entries.js';
 import { rayyanNames } from '../../web/src/leading/file-options.js';
+import { gapsOf } from '../../web/src/leading/gaps.js';
 import { remedyOf } from '../../web/src/leading/refusals.js';
 
 test('a refusal leads to the first page that the user may open', () => {
@@ -10,6 +14,36 @@ test('a refusal leads to the first page that the user may open', () => {
   assert.equal(pathFor({ outcome: 'StageCompleted' }, 'reviewer'), 'changes');
   assert.equal(pathFor({ outcome: 'Refused', reason: 'enrolment' }, 'reviewer'), undefined);
   assert.equal(pathFor({ outcome: 'ValidationFailed', errors: [{ code: 'notAReconciler' }] }, 'admin'), 'team');
+});
+
+test('a bulk update that meets a study in use does not blame another file', () => {
+  const stopped = (result: object) => failureOf({ refusal: 'Locked', result } as Parameters<typeof failureOf>[0]).message;
+  assert.equal(stopped({ bulkUpdate: { message: 'Some studies are in use.' } }), 'Some studies are in use.');
+  assert.match(stopped({}), /^A file is being applied/);
+});
+
+test('a study is either exported or left out for one cause', () => {
+  assert.deepEqual(gapsOf({ inStage: 5, exported: 2, awaiting: 0, leftOut: { waiting: 1, gone: 0 } }), [[3, 'not fully extracted yet'], [1, 'undecided at screening again']]);
+  assert.deepEqual(gapsOf({ inStage: 4, exported: 2, awaiting: 1, leftOut: { retracted: 1 } }), [[1, 'awaiting comparison or approval'], [1, 'with retracted final answers']]);
+  assert.deepEqual(gapsOf({ inStage: 2, exported: 2, awaiting: 0 }), []);
+});
+
+test('PRISMA names what keeps its numbers from being final', () => {
+  const why = (numbers: Record<string, number>, warnings: string[] = []) =>
+    whyNotFinal({ counts: Object.entries(numbers).map(([key, n]) => ({ key, n, label: '', unlisted: 0, parts: [] })), warnings });
+  assert.equal(why({ dbr_awaiting_screening: 1200, other_awaiting_screening: 3, dbr_awaiting_assessment: 1, duplicates: 9 }),
+    '1,203 records await a screening decision, and 1 report awaits retrieval or a full-text decision');
+  assert.match(why({ dbr_awaiting_screening: 0 }, ['Too many']), /^see the warnings/);
+  assert.match(why({}), /^an import/);
+});
+
+test('the audit log leaves out checks, and names a command that it does not know', () => {
+  const rows = [
+    ['CreateImport', { dryRun: 'true' }, null], ['CompleteStage', { dryRun: true }, null], ['PreviewForm', {}, null],
+    ['CreateImport', { dryRun: 'false' }, 'Began an import'], ['SetEnrolment', { enrolled: false }, 'Archived the project'], ['RebuildProgress', {}, 'Rebuild progress'],
+  ] as const;
+  for (const [command, request, action] of rows)
+    assert.equal(actionOf({ command, request: JSON.stringify(request), at: '', stamp: '', actorId: '', byOperator: false, path: '' }), action);
 });
 
 test('the reviewers of a Rayyan export are found in RIS and CSV', () => {

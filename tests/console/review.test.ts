@@ -99,7 +99,8 @@ const onAbstract = (onDisputed: string) => (title: string) => paperOf(title) ? '
 const onFullText = (title: string) => paperOf(title) ? 'i' : '5e';
 
 async function recordConsensus(page: Page) {
-  await visit(page, 'Conflicts');
+  await visit(page, 'My work');
+  await click(page, '1 conflict to resolve');
   await sees(card(page, ABSTRACTS), disputed);
   await look(page, 'conflicts');
   await click(page, 'Record our consensus');
@@ -212,10 +213,19 @@ async function reconcile(page: Page) {
   await sees(page, 'No extractions are waiting');
 }
 
+/** Runs in the page, and measures with the font that the browser has. */
+function linesOutsideBoxes({ src }: HTMLImageElement): string[] {
+  const svg = decodeURIComponent(src), pen = document.createElement('canvas').getContext('2d')!;
+  const [, family, size] = /font-family="(.*?)" font-size="(\d+)"/.exec(svg)!;
+  pen.font = `${size}px ${family}`;
+  return [...svg.matchAll(/<text x="(\d+)" y="\d+">(.*?)</g)].filter(([, x, line]) => Number(x) + pen.measureText(line!.trim()).width > 285).map(match => match[2]!);
+}
+
 async function checkPrisma(page: Page) {
   await visit(page, 'PRISMA');
   await page.getByAltText('PRISMA flow diagram').evaluate((image: HTMLImageElement) => image.decode());
   await look(page, 'prisma', 860);
+  assert.deepEqual(await page.getByAltText('PRISMA flow diagram').evaluate(linesOutsideBoxes), []);
   assert.equal(await page.getByText('not final').count(), 0);
   const lines = (await download(page, page, 'Download CSV')).split(/\r?\n/);
   const expected = {

@@ -46,9 +46,11 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await dialog.getByLabel('DOI').clear();
   await click(dialog, 'Save');
   await sees(page, 'Lung Research · 2021');
+  await sees(card(page, 'History'), 'Corrected: Year');
   await click(page, 'Merge');
   await dialog.getByRole('searchbox').fill('trial 249');
   await click(dialog, 'Find');
+  await sees(dialog, 'Okafor, N.; Lindqvist, S. · Lung Research · 2019');
   await click(dialog, 'Compare');
   await dialog.locator('mark', { hasText: '149' }).waitFor();
   await audit(page, 'study-merge');
@@ -69,6 +71,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await click(dialog, 'Find');
   await click(dialog, 'Link');
   await sees(card(page, 'Reports of this study'), 'Main report');
+  await sees(card(page, 'History'), 'A report was linked to it');
   await chain.include(second);
   await visit(page, 'Included');
   await sees(page, 'PRISMA counts 1 study with 2 reports.');
@@ -86,6 +89,23 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(page, 'A query asks to correct this answer');
   await sees(page, 'See table 2.');
   await audit(page, 'accepted-query');
+  await click(page, 'Ask for another review');
+  await dialog.getByLabel('Message').fill('Check table 2');
+  await click(dialog, 'Send the request');
+  await sees(page, 'Review requested');
+  const requests = await Promise.all([chain.ada, chain.ben].map(reviewer => body(reviewer.get(`${review.path}/requested-reviews`))));
+  assert.deepEqual(requests.flatMap(({ items }) => items).map(({ message }) => message), ['Check table 2']);
+
+  await visit(page, 'Settings');
+  await click(page, 'Audit log');
+  await sees(page, `Removed a study: ${rows[0]!.title}`);
+  await audit(page, 'audit-log');
+
+  await visit(page, 'Exports');
+  await page.getByLabel('As of an earlier day').fill('2020-01-01');
+  await sees(page, 'The downloads have the votes and answers of that day');
+  const [request] = await Promise.all([page.waitForRequest(/screening\.csv/), click(page.getByRole('listitem').filter({ hasText: 'Screening results' }), 'CSV')]);
+  assert.match(request.url(), /asOf=2020-01-01/);
 
   await visit(page, 'PRISMA');
   await page.getByLabel('As of an earlier day').fill('2999-01-01');
@@ -103,6 +123,14 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await page.getByRole('alertdialog').waitFor();
   await page.goBack();
   await page.getByRole('alertdialog').waitFor({ state: 'detached' });
+
+  await chain.screen(study, 'exclude');
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies/${study}`);
+  await sees(page, 'The exports leave these answers out');
+
+  await visit(page, 'Stages');
+  await click(page, 'Add a stage');
+  await page.getByRole('radio', { name: /^One person/, checked: true }).waitFor();
 
   const { stage } = await review.addForm();
   await visit(page, 'Studies');

@@ -50,11 +50,6 @@ export function AccountPage(user: User) {
   return (
     <Page
       title="Account"
-      lead={
-        <>
-          Your id is <code>{user.me.id}</code>
-        </>
-      }
       actions={
         <Button
           confirm={isLastWayIn ? `This is your only signed-in browser. ${LOCK_OUT} Sign out?` : undefined}
@@ -85,6 +80,9 @@ export function AccountPage(user: User) {
       </Loaded>
       <Card title="Personal data">
         <p>Erasing removes your name and email address. Your votes and answers stay, under your id.</p>
+        <small>
+          The person who runs this server may ask for that id: <code>{user.me.id}</code>
+        </small>
         <div class="row">
           <Button
             confirm={`Erase your name and email address?${isSignedInByLink() ? ` This signs you out everywhere. ${LOCK_OUT}` : ''}`}

@@ -5,9 +5,12 @@ import { sentenceOf } from './leading/refusals';
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
 
 export class Failure extends Error {
-  constructor(readonly result: Outcome) {
+  constructor(
+    readonly result: Outcome,
+    sentence?: string,
+  ) {
     const { outcome, detail } = result.problem ?? result;
-    super(sentenceOf(outcome) ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
+    super(sentence ?? sentenceOf(outcome) ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
   }
 }
 
@@ -32,10 +35,10 @@ export function problemOf<O extends AnyProblem['outcome']>(
     : null;
 }
 
-/** Why an operation did not succeed. */
+/** Why an operation did not succeed. Its report names the cause more exactly than its outcome does. */
 export function failureOf({ refusal, result }: Schemas['OperationView']): Failure {
-  const detail = result?.bulkUpdate?.message ?? result?.adoption?.message ?? 'This could not be finished.';
-  return new Failure({ outcome: refusal ?? 'Refused', detail });
+  const failure = { outcome: refusal ?? 'Refused', detail: 'This could not be finished.' };
+  return new Failure(failure, result?.bulkUpdate?.message ?? result?.adoption?.message);
 }
 
 export function nullIfMissing(error: unknown): null {

@@ -8,6 +8,7 @@ import { PrismaPage } from './admin/reports';
 import { StagesPage } from './admin/stages';
 import { TeamPage } from './admin/team';
 import { BulkUpdatePage, ImportPage } from './admin/upload';
+import { AuditPage } from './audit/audit-page';
 import { BuilderPage } from './builder/builder-page';
 import { FullTextsPage } from './files/full-texts-page';
 import { AgreementPage } from './leading/agreement';
@@ -101,7 +102,8 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'new-stage', page: NewStagePage, parent: 'stages' },
       { path: 'stopping/:stage', page: StoppingPage, parent: 'stages' },
       { path: 'team', page: TeamPage, label: 'Team' },
-      { path: 'settings', page: SettingsPage, label: 'Settings' },
+      { path: 'settings', page: SettingsPage, label: 'Settings', tab: 'Project' },
+      { path: 'audit', page: AuditPage, parent: 'settings', tab: 'Audit log' },
     ],
   },
 ];

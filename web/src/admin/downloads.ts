@@ -1,8 +1,18 @@
 // What the Exports page offers: one row per export, one file per format.
-import type { ProjectApi } from '../api';
+import { problemOf, type ProjectApi } from '../api';
 
-export type ProjectScope = { api: ProjectApi; names: boolean; readable: boolean };
-export type ManuscriptScope = { api: ProjectApi; previous?: string };
+export type Files = Pick<ProjectApi, 'file'>;
+
+/** Every export takes `asOf`. */
+export const filesAsOf = (api: Files, asOf?: string): Files => ({
+  file: (path, ids, query) =>
+    api.file(path, ids, Object.assign({ asOf }, query)).catch((error: unknown) => {
+      throw asOf && problemOf(error, 'NotFound') ? new Error('This did not exist yet on that day.') : error;
+    }),
+});
+
+export type ProjectScope = { api: Files; names: boolean; readable: boolean };
+export type ManuscriptScope = { api: Files; previous?: string };
 export type FormScope = ProjectScope & { form: string };
 
 /** The button shows `label`, or else the extension of `name`. */
@@ -57,8 +67,15 @@ export const MANUSCRIPT_DOWNLOADS: DownloadRow<ManuscriptScope>[] = [
 export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
   {
     title: 'The whole review',
-    about: 'Studies, decisions and answers in one archive.',
-    files: [{ name: 'review.zip', load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }) }],
+    about: 'Studies, decisions and answers in one archive. Only the second has the PDFs.',
+    files: [
+      { name: 'review.zip', load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }) },
+      {
+        name: 'review.zip',
+        label: 'ZIP with PDFs',
+        load: ({ api, names }) => api.file('/exports/review.zip', {}, { names, files: true }),
+      },
+    ],
   },
   {
     title: 'References',

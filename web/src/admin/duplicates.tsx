@@ -27,13 +27,15 @@ export function DuplicatesPage() {
           {({ id, primary, duplicate }, reload) => (
             <>
               <Comparison a={primary.id} b={duplicate.id} />
-              <Button kind="primary" onClick={() => merge(id, primary.id).then(reload)}>
-                Merge, keep A
-              </Button>
-              <Button onClick={() => merge(id, duplicate.id).then(reload)}>Merge, keep B</Button>
-              <Button onClick={() => api.post('/duplicates/{pair}/reject', { pair: id }, {}).then(reload)}>
-                Not duplicates
-              </Button>
+              <div class="card row toolbar pair-actions">
+                <Button kind="primary" onClick={() => merge(id, primary.id).then(reload)}>
+                  Merge, keep A
+                </Button>
+                <Button onClick={() => merge(id, duplicate.id).then(reload)}>Merge, keep B</Button>
+                <Button onClick={() => api.post('/duplicates/{pair}/reject', { pair: id }, {}).then(reload)}>
+                  Not duplicates
+                </Button>
+              </div>
             </>
           )}
         </PagedList>

@@ -2,12 +2,13 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { LeftOut } from '../leading/left-out';
 import { Choice, Download } from '../ui/controls';
-import { Card, Loaded, Page } from '../ui/layout';
+import { Card, Loaded, Note, Page } from '../ui/layout';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { BiasFigures } from './bias-figures';
 import {
   extensionOf,
+  filesAsOf,
   FORM_DOWNLOADS,
   MANUSCRIPT_DOWNLOADS,
   PROJECT_DOWNLOADS,
@@ -15,7 +16,7 @@ import {
   type DownloadRow,
   type FormScope,
 } from './downloads';
-import { PreviousVersion } from './flow-scope';
+import { FlowScope, useAsOf } from './flow-scope';
 import { MethodsDraft } from './methods-draft';
 import { Omissions } from './omissions';
 import { hasEffects, hasJudgements, resultDownloads } from './results-downloads';
@@ -41,15 +42,17 @@ function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[
 }
 
 function FormExports({ scope, name, version }: { scope: FormScope; name: string; version: number }) {
-  const { api, form } = scope;
+  const { api } = useProject();
+  const { form } = scope;
+  const isCurrent = !useAsOf();
   const published = useRead(['questions', form, version], () => api.questions(form, version));
   return (
     <Loaded from={published}>
       {(questions) => (
         <>
           <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
-          {(hasEffects(questions) || hasJudgements(questions)) && <Omissions form={form} />}
-          {hasJudgements(questions) && <BiasFigures form={form} />}
+          {isCurrent && (hasEffects(questions) || hasJudgements(questions)) && <Omissions form={form} />}
+          {isCurrent && hasJudgements(questions) && <BiasFigures form={form} />}
         </>
       )}
     </Loaded>
@@ -62,7 +65,8 @@ export function ExportsPage() {
   const [names, setNames] = useState(false);
   const [readable, setReadable] = useState(true);
   const previous = useQueryState()[0].previous || undefined;
-  const scope = { api, names, readable };
+  const asOf = useAsOf();
+  const scope = { api: filesAsOf(api, asOf), names, readable };
   return (
     <Page
       title="Exports"
@@ -77,10 +81,11 @@ export function ExportsPage() {
         </>
       }
     >
+      <FlowScope />
+      {asOf && <Note>The downloads have the votes and answers of that day. Titles and names are today’s.</Note>}
       <Card title="For the manuscript">
-        <PreviousVersion />
-        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api, previous }} />
-        <MethodsDraft key={previous} previous={previous} />
+        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
+        <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
       </Card>
       <Card title="Project">
         {hasRole('reviewer') && (
@@ -94,7 +99,7 @@ export function ExportsPage() {
         {(items) =>
           items.map(({ id, name, publishedVersion }) => (
             <Card key={id} title={name}>
-              {publishedVersion && <LeftOut form={id} />}
+              {publishedVersion && !asOf && <LeftOut form={id} />}
               <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
             </Card>
           ))

@@ -1,13 +1,14 @@
-// Chooses what the PRISMA flow counts: an update of an earlier version, or an earlier day.
+// Chooses what the PRISMA flow and the exports count: an update of an earlier version, or an earlier day.
 import { useProject } from '../context';
 import { Field } from '../ui/controls';
+import { Note } from '../ui/layout';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 
 /** Whether `day`, such as 2026-01-31, is over in UTC. */
-export const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
+const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
 
-export function PreviousVersion() {
+function PreviousVersion() {
   const { api } = useProject();
   const [{ previous }, change] = useQueryState();
   const reports = useRead(['frozen reports'], () => api.get('/prisma/reports', {}, { limit: 200 }));
@@ -25,6 +26,12 @@ export function PreviousVersion() {
   );
 }
 
+/** The chosen day, once it has ended. */
+export function useAsOf(): string | undefined {
+  const day = useQueryState()[0].asOf;
+  return day && hasEnded(day) ? day : undefined;
+}
+
 export function FlowScope() {
   const [{ asOf }, change] = useQueryState();
   return (
@@ -33,6 +40,7 @@ export function FlowScope() {
       <Field label="As of an earlier day" hint="The end of that day, in UTC.">
         <input type="date" value={asOf ?? ''} onChange={(event) => change({ asOf: event.currentTarget.value })} />
       </Field>
+      {asOf && !hasEnded(asOf) && <Note>That day has not ended yet, so these are the current numbers.</Note>}
     </div>
   );
 }

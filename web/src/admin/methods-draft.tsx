@@ -1,19 +1,20 @@
 import { useState } from 'preact/hooks';
-import { useProject } from '../context';
 import { Button } from '../ui/controls';
+import type { ManuscriptScope } from './downloads';
 
 /** Odd pieces are in square brackets: what the authors must add. */
 const piecesOf = (paragraph: string): string[] => paragraph.split(/(\[[^\]]*\])/);
 
 /** The methods on the page. They are read on request, because that goes through the whole project. */
-export function MethodsDraft({ previous }: { previous?: string }) {
-  const { api } = useProject();
+export function MethodsDraft({ api, previous }: ManuscriptScope) {
   const [text, setText] = useState('');
   return (
     <>
-      <Button onClick={async () => setText(await (await api.file('/exports/methods.txt', {}, { previous })).text())}>
-        Show the methods
-      </Button>
+      <div class="row">
+        <Button onClick={async () => setText(await (await api.file('/exports/methods.txt', {}, { previous })).text())}>
+          Show the methods
+        </Button>
+      </div>
       <div class="stack" aria-live="polite">
         {text &&
           text

@@ -6,16 +6,18 @@ import { dateTime } from '../ui/format';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../ui/layout';
-import { FlowScope, hasEnded } from './flow-scope';
+import { flowPicture } from './flow-picture';
+import { FlowScope, useAsOf } from './flow-scope';
+import { whyNotFinal } from './not-final';
 
 /** The diagram's two columns use the same labels. */
 const stepOf = (key: string, label: string) => (key.startsWith('other_') ? `${label} (other methods)` : label);
 
 export function PrismaPage() {
   const { api, hasRole } = useProject();
-  const [{ previous, asOf: day, report }, change] = useQueryState();
+  const [{ previous, report }, change] = useQueryState();
   const setReport = (id?: string) => change({ report: id });
-  const asOf = day && hasEnded(day) ? day : undefined;
+  const asOf = useAsOf();
   const query = report ? { report } : { previous, asOf };
   const svg = () => api.file('/prisma.svg', {}, query);
   const page = useRead(['prisma', query], () =>
@@ -43,26 +45,20 @@ export function PrismaPage() {
       }
     >
       {!report && <FlowScope />}
-      {!report && day && !asOf && <Note>That day has not ended yet, so these are the current numbers.</Note>}
       <Loaded from={page}>
         {([{ flow, report: frozen }, diagram]) => (
           <Card
             title={frozen?.name}
             actions={frozen && <Button onClick={() => setReport(undefined)}>Show current numbers</Button>}
           >
-            {!flow.complete && (
-              <Note tone="warn">
-                These numbers are not final: studies await a decision, an import is running, or a number below cannot be
-                right.
-              </Note>
-            )}
+            {!flow.complete && <Note tone="warn">These numbers are not final: {whyNotFinal(flow)}.</Note>}
             {flow.warnings?.map((warning) => (
               <Note tone="warn">{warning}</Note>
             ))}
             <img
               class="diagram"
               alt="PRISMA flow diagram. Its numbers are in the table below."
-              src={`data:image/svg+xml,${encodeURIComponent(diagram)}`}
+              src={flowPicture(diagram)}
             />
             <details>
               <summary>The numbers as a table</summary>

@@ -2,6 +2,7 @@ import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { nameOf } from '../leading/members';
+import { StudyTitle } from '../leading/study-link';
 import { ProgressBars } from '../review/progress';
 import { Button, Field, Form, textOf } from '../ui/controls';
 import { count } from '../ui/format';
@@ -20,7 +21,7 @@ const BLOCKERS: Record<Schemas['BlockerKind'], string> = {
   needsUpdating: 'A form needs updating',
   conflict: 'An unresolved conflict',
   changeRequest: 'An open change request',
-  reconciliation: 'An unfinished reconciliation, or final answers to retract because their reviewers withdrew',
+  reconciliation: 'The final answers are missing or out of date',
 };
 
 /** Where a blocker is resolved. */
@@ -57,6 +58,11 @@ function Completion({ stage, members }: Props) {
                 <li>
                   <a href={link(...pageOf(stage, kind, studyId))}>{BLOCKERS[kind]}</a>{' '}
                   {reviewerId && `(${nameOf(reviewerId, members)})`}
+                  {studyId && (
+                    <small class="clamped">
+                      <StudyTitle study={studyId} />
+                    </small>
+                  )}
                   {studyId && reviewerId && stage.formId && hasLeft(reviewerId, members) && (
                     <AbandonedWork
                       kind={kind}

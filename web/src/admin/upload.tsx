@@ -254,7 +254,8 @@ function BulkReport({ operation: { id, result } }: { operation: OperationView })
               {row.problem && <p class="error">{row.problem.message}</p>}
               {row.changes?.map((change) => (
                 <p>
-                  <b>{words(change.field)}:</b> <del class="muted">{change.old}</del> → {change.new ?? <em>cleared</em>}
+                  <b>{words(change.field)}:</b> {change.old ? <del class="muted">{change.old}</del> : <em>empty</em>} →{' '}
+                  {change.new ?? <em>cleared</em>}
                 </p>
               ))}
             </div>

@@ -1,5 +1,6 @@
 import { count } from '../ui/format';
 import { Card, ErrorNote } from '../ui/layout';
+import { isUnreadablePdf } from '../viewer/unreadable';
 import { DropZone } from './drop-zone';
 import { MatchRow } from './match-row';
 import { useFolderUpload } from './use-folder-upload';
@@ -8,11 +9,13 @@ export function FolderCard({ onUploaded }: { onUploaded: () => void }) {
   const { rows, ready, progress, busy, error, match, change, upload, stop } = useFolderUpload(onUploaded);
   const attached = rows.filter((row) => row.isAttached).length;
   const failed = ready.filter((row) => row.error).length;
+  const unreadable = rows.filter((row) => !row.study && isUnreadablePdf(row.error)).length;
   const totals = {
     attached,
     'ready to upload': ready.length - failed,
     'with a problem': failed,
-    'without a study': rows.length - attached - ready.length,
+    unreadable,
+    'without a study': rows.length - attached - ready.length - unreadable,
   };
   const summary = Object.entries(totals).flatMap(([label, n]) => (n > 0 ? `${n} ${label}` : []));
   return (

@@ -42,7 +42,7 @@ export function FullTextsPage() {
               <div class="grow">
                 <a href={link('studies', study.id)}>{titleOf(study)}</a>
                 <p>
-                  <small>{citation({ ...study, title: titleOf(study) })}</small>
+                  <small>{citation(study)}</small>
                 </p>
               </div>
               {study.retrieval === 'notRetrieved' && <Badge tone="warn">Not retrieved</Badge>}

@@ -3,6 +3,7 @@ import { StudyFinder } from '../leading/study-finder';
 import { Dialog } from '../ui/dialog';
 import { titleOf } from '../ui/format';
 import { Badge, ErrorNote } from '../ui/layout';
+import { isUnreadablePdf } from '../viewer/unreadable';
 import type { Candidate } from './clues';
 import type { Row } from './matching';
 
@@ -13,8 +14,9 @@ const BASES = { path: 'its path', name: 'its name', doi: 'DOI and title', title:
 const labelOf = (study: Candidate) =>
   [titleOf(study), study.authors?.split(';')[0]?.slice(0, 40), study.year].filter(Boolean).join(' · ');
 
-function statusOf({ study, matchedBy, candidates }: Row): string {
+function statusOf({ study, matchedBy, candidates, error }: Row): string {
   if (study) return matchedBy ? `Matched by ${BASES[matchedBy]}` : 'Your choice';
+  if (isUnreadablePdf(error)) return 'Cannot be read';
   return candidates.length === 0 ? 'No study found' : 'Choose the study';
 }
 

@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { ok, type ProjectApi } from '../api';
 import { loadPdfBundle } from '../viewer/load';
+import { isUnreadablePdf } from '../viewer/unreadable';
 import { cluesOf, weigh, type Candidate, type Clues } from './clues';
 import type { FolderFile } from './folder';
 
@@ -40,12 +41,19 @@ async function readEach(job: Job, label: string, rows: Row[], read: (row: Row) =
 const findStudies = async ({ api, signal }: Job, files: Schemas['FileClues'][]) =>
   ok(await api.client.files.match(api.project, files, { signal })).matches;
 
-async function matchByContent(job: Job, rows: Row[]) {
-  const { readFirstPages } = await loadPdfBundle();
+/** Opens matched files too, so that a damaged one is not attached unnoticed. */
+async function readClues(job: Job, rows: Row[]): Promise<Map<Row, Clues>> {
   const clues = new Map<Row, Clues>();
-  await readEach(job, 'Reading the first pages', rows, async (row) =>
-    clues.set(row, cluesOf(await readFirstPages(new Uint8Array(await row.file.arrayBuffer())))),
-  );
+  await readEach(job, 'Reading the first pages', rows, async (row) => {
+    const { readFirstPages } = await loadPdfBundle();
+    const found = cluesOf(await readFirstPages(new Uint8Array(await row.file.arrayBuffer())));
+    if (row.candidates.length === 0) clues.set(row, found);
+  });
+  for (const row of rows) if (isUnreadablePdf(row.error)) row.study = undefined;
+  return clues;
+}
+
+async function matchByContent(job: Job, clues: Map<Row, Clues>) {
   const requests = [...clues].map(([{ path, sha256 }, { dois, titles }]) => [
     ...dois.map((doi) => ({ path, sha256, doi })),
     ...titles.map((title) => ({ path, sha256, title })),
@@ -76,8 +84,9 @@ export async function matchFolder(files: FolderFile[], job: Job): Promise<Row[]>
     const study = result === 'ambiguous' ? undefined : studies[0];
     Object.assign(rows[index]!, { kind, candidates: studies, study, matchedBy, isAttached: result === 'attached' });
   }
-  const unmatched = readable.filter(({ path, candidates }) => candidates.length === 0 && /\.pdf$/i.test(path));
-  if (unmatched.length > 0) await matchByContent(job, unmatched);
+  const pdfs = readable.filter(({ path, isAttached }) => !isAttached && /\.pdf$/i.test(path));
+  const clues = await readClues(job, pdfs);
+  if (clues.size > 0) await matchByContent(job, clues);
   const rank = (row: Row) => Number(row.study !== undefined) + Number(row.isAttached);
   return rows.sort((a, b) => rank(a) - rank(b) || a.path.localeCompare(b.path, undefined, { numeric: true }));
 }

@@ -1,20 +1,10 @@
 // What the export of a form's final answers does not hold.
-import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../api';
 import { useProject } from '../context';
 import { count } from '../ui/format';
 import { Loaded, Note } from '../ui/layout';
 import { useRead } from '../ui/query';
-
-const CAUSES: Record<keyof Schemas['GoldLeftOut'], string> = {
-  gone: 'removed or merged',
-  excluded: 'excluded after extraction',
-  waiting: 'undecided at screening again',
-  notRetrieved: 'without a full text',
-  retracted: 'with retracted final answers',
-  split: 'split from a duplicate after reconciliation',
-  linked: 'linked to a main report',
-};
+import { gapsOf } from './gaps';
 
 const studies = (n: number) => count(n, 'study', 'studies');
 
@@ -24,18 +14,10 @@ async function readGaps(api: ProjectApi, form: string, stage?: string) {
     api.all('/forms/{form}/tasks', { form }),
     stage ? api.get('/stages/{stage}/progress', { stage }) : undefined,
   ]);
-  const { untouched = 0, inProgress = 0 } = progress?.extraction ?? {};
   const awaiting = tasks.filter(({ goldId, retractionId }) => !goldId && !retractionId).length;
-  const causes: [number, string][] = [
-    [awaiting, 'awaiting comparison or approval'],
-    [untouched + inProgress, 'not fully extracted yet'],
-    ...Object.entries(gold?.leftOut ?? {}).map(([cause, n]): [number, string] => [
-      n,
-      CAUSES[cause as keyof typeof CAUSES],
-    ]),
-  ];
+  const missing = gapsOf({ inStage: progress?.studies ?? 0, exported, awaiting, leftOut: gold?.leftOut });
   const doubtful = (gold?.outdated ?? 0) + (gold?.queried ?? 0);
-  return { exported, awaiting, doubtful, missing: causes.filter(([n]) => n > 0) };
+  return { exported, hasTasks: tasks.length > 0, doubtful, missing };
 }
 
 export function LeftOut({ form }: { form: string }) {
@@ -44,7 +26,7 @@ export function LeftOut({ form }: { form: string }) {
   const gaps = useRead(['left out', form], () => readGaps(api, form, stage));
   return (
     <Loaded from={gaps}>
-      {({ exported, awaiting, doubtful, missing }) => (
+      {({ exported, hasTasks, doubtful, missing }) => (
         <Note tone={missing.length + doubtful > 0 ? 'warn' : 'good'}>
           <div class="grow">
             The final answers cover {studies(exported)}.{' '}
@@ -58,7 +40,7 @@ export function LeftOut({ form }: { form: string }) {
               ))}
             </ul>
           </div>
-          {awaiting + doubtful > 0 && <a href={link('conflicts')}>Compare or approve them</a>}
+          {hasTasks && <a href={link('conflicts')}>Compare or approve them</a>}
         </Note>
       )}
     </Loaded>

@@ -4,16 +4,21 @@ import { Field, Form, textOf } from '../ui/controls';
 import { useNavigate } from '../ui/hooks';
 import { Card, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
+import { readTeamSize } from './stage-team';
 import { StudySourceField } from './study-source-field';
 import { agreementOf, type TeamSize } from './team-size';
 import { TeamSizePicker } from './team-size-picker';
 
 export function NewStagePage() {
-  const { api, link, refresh } = useProject();
+  const { api, link, stages, refresh } = useProject();
   const navigate = useNavigate();
   const forms = useRead(['forms'], () => api.all('/forms', {}));
   const [formId, setFormId] = useState('');
-  const [size, setSize] = useState<TeamSize>('team');
+  const [chosen, setSize] = useState<TeamSize>();
+  const usual = useRead(['team size', stages[0]?.id], () => readTeamSize(api, stages[0]!), {
+    enabled: stages.length > 0,
+  });
+  const size = chosen ?? usual.value ?? 'team';
   // Kept, so that a second attempt does not leave unused criteria behind.
   const profileId = useRef<string>();
 

@@ -67,7 +67,8 @@ function resultOf({ kind, source, counts, result }: OperationView): string | und
   if (kind === 'importUndo') return `An import is undone: ${studies(counts.removed)} removed, ${counts.stayed} kept`;
   if (duplicates)
     return `The duplicate search merged ${studies(duplicates.merged)} and left ${count(duplicates.queued, 'pair')} for you`;
-  if (approval) return `The final answers of ${studies(approval.approved)} are approved; ${approval.differing} differ`;
+  if (approval)
+    return `The final answers of ${studies(approval.approved)} are approved; ${approval.differing} with differences`;
   if (adoption) return `The work on ${studies(adoption.studies)} is moved in`;
   return bulkUpdate && `A file changed ${studies(bulkUpdate.changed)}`;
 }

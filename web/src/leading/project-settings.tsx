@@ -47,8 +47,8 @@ export function SettingsPage() {
       </Card>
       <Card title="Deleting">
         <p class="muted">
-          This erases every study, vote and answer, and cannot be undone.{' '}
-          <a href={link('exports')}>Export the whole review</a> first.
+          This erases every study, vote, answer and PDF, and cannot be undone.{' '}
+          <a href={link('exports')}>Export the whole review</a> with its PDFs first.
           {!archived && ' Only an archived project can be deleted.'}
         </p>
         {archived && (

@@ -24,8 +24,9 @@ async function voteOptions(api: ProjectApi, study: string, profile: string): Pro
     label,
     change: { decide: { ...base, decision: 'exclude', reason } },
   });
+  const include: Option = { label: 'Vote to include', change: { decide: { ...base, decision: 'include' } } };
   return [
-    { label: 'Vote to include', change: { decide: { ...base, decision: 'include' } } },
+    ...(own?.decision === 'include' && !own.unsure ? [] : [include]),
     ...(definition?.reasonRequired ? [] : [exclude('Vote to exclude')]),
     ...(definition?.exclusionReasons ?? []).map(({ id, label }) => exclude(`Vote to exclude: ${label}`, id)),
     ...(own ? [{ label: 'Withdraw my vote', change: { withdrawVote: { baseDecision: own.id } } }] : []),

@@ -2,6 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { citation } from '../review/study';
 import { Field, Form, textOf } from '../ui/controls';
 import { titleOf } from '../ui/format';
 import { PagedList } from '../ui/layout';
@@ -21,7 +22,11 @@ export function StudyFinder({ children }: { children: (study: Schemas['SearchHit
         <PagedList key={q} load={(page) => api.get('/search', {}, { ...page, q })} empty="No study matches.">
           {(study) => (
             <>
-              <span class="grow">{titleOf(study)}</span>
+              <div class="grow">
+                <p>{titleOf(study)}</p>
+                <small class="clamped">{citation(study)}</small>
+                {study.doi && <small>DOI {study.doi}</small>}
+              </div>
               {study.removed ? <small>Removed or merged</small> : children(study)}
             </>
           )}

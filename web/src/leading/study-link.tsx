@@ -7,6 +7,11 @@ export function useStudy(study: string) {
   return useRead(['study record', study], () => api.get('/studies/{study}', { study }));
 }
 
+export function StudyTitle({ study }: { study: string }) {
+  const { value } = useStudy(study);
+  return <>{value && titleOf(value)}</>;
+}
+
 /** The title of a study that a list names only by its id. `href` defaults to the study's page. */
 export function StudyLink({ study, href }: { study: string; href?: string }) {
   const { link } = useProject();

@@ -61,7 +61,7 @@ export function StoppingPage({ stage }: { stage: Schemas['StageView'] }) {
                   <Totals
                     values={{
                       Screened: ranking.labels,
-                      'Included so far': ranking.included,
+                      'Included, or with a vote to include': ranking.included,
                       'Awaiting a decision': ranking.undecided,
                       'Not screened': ranking.records - ranking.labels,
                     }}

@@ -1,8 +1,9 @@
 // Reconciling an extraction: the form itself, with the reviewers' answers side by side above each control.
-import { Reconciliation, watchPage, type Schemas } from '@evidenced/client';
+import { Reconciliation, type Schemas } from '@evidenced/client';
 import { useMemo } from 'preact/hooks';
 import { ok, problemOf, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { draftsClosed, holdDraft } from '../form/hold-draft';
 import { Questions, SubmitError } from '../form/questions';
 import { SaveStatus } from '../form/save-status';
 import { elementOf, groupBy, keyOf, nodeKeyOf, type Answer, type Node } from '../form/tree';
@@ -10,11 +11,11 @@ import { useForm } from '../form/use-form';
 import { QuoteList } from '../quotes/quote-list';
 import { Button } from '../ui/controls';
 import { count } from '../ui/format';
-import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
+import { useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { StudySource } from '../viewer/study-source';
 import { AcceptedQueries } from './accepted-queries';
-import { Autosave } from './autosave';
+import { RequestReview, type ReviewRequest } from './request-review';
 import {
   candidateLabel,
   choose,
@@ -25,37 +26,32 @@ import {
   type Resolution,
   type Row,
 } from './resolution';
+import { ResolutionDraft } from './resolution-draft';
 
 const TASK = '/studies/{study}/forms/{form}/task';
-
-/** The last write of a page that was left must arrive before the task is read again. */
-let closing: Promise<void> = Promise.resolve();
 
 async function read(api: ProjectApi, ids: { study: string; form: string }) {
   const comparison = await api.get(TASK, ids);
   const { draft, saved, draftBaseVersion = null, task, refusedAutosave, inputEtag } = comparison;
   const draftIsCurrent = draftBaseVersion === task.versionId;
-  const autosave = new Autosave({
+  const autosave = new ResolutionDraft({
     task: new Reconciliation(api.client, api.project, comparison),
     stored: (draftIsCurrent && draft) || saved || { answers: [] },
     inputEtag,
     store: api.client.personalStore,
     name: `reconciliation ${ids.study} ${ids.form}`,
+    timers: api.client.wire.timers,
   });
   return { comparison, autosave, refused: (!draftIsCurrent && draft) || refusedAutosave };
 }
 
 async function open(api: ProjectApi, ids: { study: string; form: string }, signal: AbortSignal) {
-  await closing;
+  await draftsClosed();
   await api.post(`${TASK}/start`, ids, {});
   const [record, first] = await Promise.all([api.get('/studies/{study}', ids), read(api, ids)]);
   // Choices from a closed tab may pair instances, which changes the comparison.
   const current = (await first.autosave.resume()) ? await read(api, ids) : first;
-  const unwatch = watchPage(current.autosave);
-  onAbort(signal, () => {
-    unwatch();
-    closing = current.autosave.close();
-  });
+  holdDraft(current.autosave, signal);
   return { ids, record, questions: await api.questions(ids.form, current.comparison.formVersion), ...current };
 }
 
@@ -139,6 +135,11 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
     await autosave.send();
     await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
     navigate(link('conflicts'));
+  }
+
+  async function requestReview(request: ReviewRequest) {
+    await api.post(`${TASK}/request-review`, opened.ids, { ...request, generation: task.generation });
+    await release();
   }
 
   function pairButtons(row: Row, siblings: Row[]) {
@@ -226,6 +227,7 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
         </Note>
       )}
       <Questions form={form} error={action.error} disabled={action.busy} compare={compare} />
+      <RequestReview candidates={candidates} onRequest={requestReview} />
       <div class="card row toolbar">
         {action.error ? (
           <SubmitError error={action.error} tree={tree} />
@@ -271,12 +273,14 @@ function Editor({ opened, reopen }: { opened: Awaited<ReturnType<typeof open>>; 
             Undo separating
           </Button>
         )}
-        <Button action={action} onClick={release}>
-          Leave for later
-        </Button>
-        <Button action={action} kind="primary" onClick={publish}>
-          Publish
-        </Button>
+        <div class="row tight">
+          <Button action={action} onClick={release}>
+            Leave for later
+          </Button>
+          <Button action={action} kind="primary" onClick={publish}>
+            Publish
+          </Button>
+        </div>
       </div>
     </div>
   );

@@ -14,7 +14,7 @@ import { count, titleOf } from '../ui/format';
 import { useNavigate } from '../ui/hooks';
 import { useRead } from '../ui/query';
 import { ScreeningFullText } from '../viewer/screening-full-text';
-import { Card, Loaded, Note, Page, PagedList } from '../ui/layout';
+import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { FormConsensus } from './form-consensus';
 import { candidateLabel } from './resolution';
 import { VoteConflicts } from './vote-conflicts';
@@ -60,6 +60,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
         {(task, reload) => (
           <>
             <span class="grow">{titleOf(task)}</span>
+            {task.reviewRequested && <Badge tone="warn">Review requested</Badge>}
             <Assignment task={task} onChanged={reload} />
             <a class="button" href={link('reconcile', stage.id, task.studyId)}>
               Compare

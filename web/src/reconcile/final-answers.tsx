@@ -12,9 +12,9 @@ const STATES: Record<Schemas['GoldState'], string> = {
   queried: 'A query questions the final answers.',
 };
 
-type Props = { stage: string; study: string; form: string };
+type Props = { stage: string; study: string; form: string; isInStage: boolean };
 
-export function FinalAnswers({ stage, study, form }: Props) {
+export function FinalAnswers({ stage, study, form, isInStage }: Props) {
   const { api, link } = useProject();
   const read = useRead(['gold', study, form], () =>
     api.get('/studies/{study}/forms/{form}/gold', { study, form }).catch((error: unknown) => {
@@ -33,10 +33,14 @@ export function FinalAnswers({ stage, study, form }: Props) {
 
   return (
     <>
-      <Note tone={state === 'current' ? 'good' : 'warn'}>
-        <span class="grow">{STATES[state]}</span>
-        <a href={link('reconcile', stage, study)}>Compare again</a>
-      </Note>
+      {isInStage ? (
+        <Note tone={state === 'current' ? 'good' : 'warn'}>
+          <span class="grow">{STATES[state]}</span>
+          <a href={link('reconcile', stage, study)}>Compare again</a>
+        </Note>
+      ) : (
+        <Note tone="warn">The exports leave these answers out, because the study is not in this stage now.</Note>
+      )}
       <details>
         <summary>Retract the final answers</summary>
         <Form inline submit="Retract" onSubmit={retract}>

@@ -1,13 +1,15 @@
 // The extraction form. The client's Draft stores, sends and recovers the input; this page shows its state.
-import { watchPage, type Draft, type Schemas } from '@evidenced/client';
+import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { draftsClosed, holdDraft } from '../form/hold-draft';
 import { Questions, SubmitError } from '../form/questions';
 import { SaveStatus } from '../form/save-status';
 import { useForm } from '../form/use-form';
+import { StudyLink } from '../leading/study-link';
 import { Button } from '../ui/controls';
-import { onAbort, useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
+import { useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { StudySource } from '../viewer/study-source';
 import { holdClaim } from './next';
@@ -18,14 +20,12 @@ type Props = { stage: Schemas['StageView']; study: string };
 const savedAs = ({ sessionState }: Draft['state']) =>
   sessionState === 'completed' ? 'Completed' : sessionState === 'savedIncomplete' ? 'Saved' : undefined;
 
-/** A draft must be closed before this tab opens the same one again. */
-let closing: Promise<void> = Promise.resolve();
-
 async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSignal) {
   const ids = { study, form: stage.formId! };
-  await closing;
-  const [record, { publishedVersion }, session] = await Promise.all([
+  await draftsClosed();
+  const [record, reports, { publishedVersion }, session] = await Promise.all([
     api.get('/studies/{study}', ids),
+    api.get('/studies/{study}/reports', ids),
     api.get('/forms/{form}', ids),
     api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
   ]);
@@ -38,15 +38,9 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
     ? null
     : await holdClaim(api, stage.id, study, signal).catch((error: unknown) => void (claimError = error));
   const { draft } = ok(await api.client.openDraft({ ...ids, project: api.project, stage: stage.id, formVersion }));
-  const unwatch = watchPage(draft);
-  onAbort(signal, () => {
-    unwatch();
-    closing = draft
-      .flush()
-      .catch(() => undefined)
-      .then(() => draft.close());
-  });
-  return { record, questions, draft, endClaim, claimError, formVersion, publishedVersion };
+  holdDraft(draft, signal);
+  const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
+  return { record, mainReport, questions, draft, endClaim, claimError, formVersion, publishedVersion };
 }
 
 function Editor({
@@ -59,9 +53,9 @@ function Editor({
     navigate = useNavigate(),
     action = useAction(),
     redraw = useRedraw();
-  const { draft, questions, publishedVersion } = opened,
+  const { draft, questions, publishedVersion, mainReport } = opened,
     { versionId, changed, sessionState } = draft.state,
-    canEdit = draft.state.canEdit && !archived;
+    canEdit = draft.state.canEdit && !archived && !mainReport;
   const form = useForm(questions, {
     read: () => draft.allShown(),
     write: (place, value, notes, quotes) =>
@@ -78,7 +72,7 @@ function Editor({
 
   return (
     <div class="stack">
-      {!versionId && !archived && <ErrorNote error={opened.claimError} />}
+      {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
       {opened.formVersion < publishedVersion && (
         <Note>
           <span class="grow">
@@ -99,7 +93,7 @@ function Editor({
         <span class="status" role="status">
           <SaveStatus state={draft.state} idle={savedAs(draft.state)} />
         </span>
-        {!versionId && changed === 0 && (
+        {!versionId && changed === 0 && !mainReport && (
           <Button
             action={action}
             kind="quiet"
@@ -144,16 +138,27 @@ function Editor({
 }
 
 export function ExtractPage(props: Props) {
-  const { api } = useProject(),
+  const { api, link } = useProject(),
     page = useLoad((signal) => open(api, props, signal));
   return (
     <Page title={props.stage.name} lead="Your answers are stored as you type. Complete the form to hand it in.">
       <Loaded from={page}>
         {(opened) => (
-          <div class="columns writing">
-            <StudySource study={opened.record} />
-            <Editor {...props} opened={opened} reopen={page.reload} />
-          </div>
+          <>
+            {opened.mainReport && (
+              <Note tone="warn">
+                <p>
+                  This study is extracted under its main report:{' '}
+                  <StudyLink study={opened.mainReport} href={link('extract', props.stage.id, opened.mainReport)} />.
+                  Answers on this report do not count while it is linked.
+                </p>
+              </Note>
+            )}
+            <div class="columns writing">
+              <StudySource study={opened.record} />
+              <Editor {...props} opened={opened} reopen={page.reload} />
+            </div>
+          </>
         )}
       </Loaded>
     </Page>

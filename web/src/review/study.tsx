@@ -5,7 +5,7 @@ import { titleOf } from '../ui/format';
 
 type Study = Schemas['StudyRow'];
 
-export const citation = (study: Study): string =>
+export const citation = (study: Pick<Study, 'authors' | 'journal' | 'year'>): string =>
   [study.authors, study.journal, study.year].filter(Boolean).join(' · ');
 
 type Props = {

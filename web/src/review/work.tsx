@@ -1,14 +1,19 @@
 import type { Schemas } from '@evidenced/client';
 import { useFreshProject, useProject } from '../context';
-import { titleOf } from '../ui/format';
+import { count, titleOf } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { ProgressBars, ReviewerProgress } from './progress';
 
+const REFRESH_MS = 30_000;
+
 function StageCard({ stage }: { stage: Schemas['StageView'] }) {
   const { api, archived, link, hasRole } = useProject();
-  const progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', { stage: stage.id }));
+  const progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', { stage: stage.id }), {
+    refetchInterval: REFRESH_MS,
+  });
   const own = progress.value?.ownScreening;
+  const conflicts = progress.value?.screening?.conflict ?? 0;
   const start = !archived && hasRole('reviewer') && stage.source !== 'external' && (
     <a class={`button ${(own ? own.left : progress.value?.studies) ? 'primary' : ''}`} href={link('next', stage.id)}>
       {stage.profileId ? 'Screen studies' : 'Extract data'}
@@ -19,6 +24,7 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
       title={stage.name}
       actions={
         <>
+          {conflicts > 0 && <a href={link('conflicts')}>{count(conflicts, 'conflict')} to resolve</a>}
           {Boolean(own?.screened) && <a href={link('votes', stage.id)}>My votes</a>}
           {stage.status === 'Active' ? start : <Badge tone="good">{stage.status}</Badge>}
         </>
@@ -40,6 +46,10 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
 export function WorkPage() {
   const { api, stages, link, hasRole } = useFreshProject();
   const first = useRead(['first study'], () => api.get('/studies', {}, { limit: 1 }));
+  function formLink({ studyId, formId }: Schemas['RequestedReviewView']): string {
+    const stage = stages.find((one) => one.formId === formId);
+    return stage ? link('extract', stage.id, studyId) : link('studies', studyId);
+  }
   return (
     <Page title="My work" lead="Where the review stands, and what is waiting for you.">
       {hasRole('admin') && first.value?.items.length === 0 && (
@@ -84,7 +94,7 @@ export function WorkPage() {
             {(request) => (
               <>
                 <div class="grow">
-                  <a href={link('studies', request.studyId)}>{titleOf(request)}</a>
+                  <a href={formLink(request)}>{titleOf(request)}</a>
                   <p>{request.message}</p>
                 </div>
                 <Badge tone="warn">Review requested</Badge>

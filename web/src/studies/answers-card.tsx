@@ -6,7 +6,7 @@ import { FinalAnswers } from '../reconcile/final-answers';
 import { Badge, Card, ErrorNote } from '../ui/layout';
 import { useRead } from '../ui/query';
 import type { Stage, Study } from './filters';
-import { positionIn } from './status';
+import { isIn, positionIn } from './status';
 
 async function readAnswers(api: ProjectApi, study: string, form: string) {
   const final = await readFinalAnswers(api, study, form);
@@ -35,7 +35,9 @@ export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
       title={`Final answers: ${stage.name}`}
       actions={<a href={link('queries', stage.id, study.id)}>Raise a query</a>}
     >
-      {hasRole('admin', 'reconciler') && <FinalAnswers stage={stage.id} study={study.id} form={form} />}
+      {hasRole('admin', 'reconciler') && (
+        <FinalAnswers stage={stage.id} study={study.id} form={form} isInStage={isIn(study, stage)} />
+      )}
       <ul class="list">
         {value.answers.map((answer) => (
           <li class="stack tight">

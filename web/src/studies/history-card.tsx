@@ -1,10 +1,11 @@
 import { useProject } from '../context';
 import { nameOf, useMembers } from '../leading/members';
 import { dateTime } from '../ui/format';
-import { Card, Loaded } from '../ui/layout';
+import { Card, ErrorNote, Loaded } from '../ui/layout';
 import { useRead } from '../ui/query';
 import type { Study } from './filters';
-import { readHistory } from './history';
+import { newestFirst, readHistory } from './history';
+import { readRecordChanges } from './record-changes';
 
 export function HistoryCard({ study }: { study: Study }) {
   const project = useProject();
@@ -13,12 +14,16 @@ export function HistoryCard({ study }: { study: Study }) {
     entries: await readHistory(project, study),
     citations: await project.api.all('/studies/{study}/citations', { study: study.id }),
   }));
+  // Read apart from the rest, because a long audit log takes a while the first time.
+  const changes = useRead(['record changes', study.id, study.version], () => readRecordChanges(project.api, study.id), {
+    enabled: project.hasRole('admin'),
+  });
   return (
     <Card title="History">
       <Loaded from={history}>
         {({ entries, citations }) => (
           <ul class="list">
-            {entries.map(({ at, text, actor, note, otherStudy }) => (
+            {newestFirst([...entries, ...(changes.value ?? [])]).map(({ at, text, actor, note, otherStudy }) => (
               <li>
                 <p>{otherStudy ? <a href={project.link('studies', otherStudy)}>{text}</a> : text}</p>
                 {note && <p class="muted lines">“{note}”</p>}
@@ -36,6 +41,7 @@ export function HistoryCard({ study }: { study: Study }) {
           </ul>
         )}
       </Loaded>
+      <ErrorNote error={changes.error} />
     </Card>
   );
 }

@@ -75,7 +75,8 @@ async function readExtractions(api: ProjectApi, study: string, stages: Stage[]):
   });
 }
 
-/** Newest first. */
+export const newestFirst = (entries: Entry[]): Entry[] => entries.sort((a, b) => b.at.localeCompare(a.at));
+
 export async function readHistory({ api, stages, hasRole }: Project, study: Study): Promise<Entry[]> {
   // The votes of a removed or merged study cannot be read.
   const screened = stages.filter(
@@ -89,5 +90,5 @@ export async function readHistory({ api, stages, hasRole }: Project, study: Stud
     readExtractions(api, study.id, stages),
     ...screened.map((stage) => (screeningIn(study, stage)?.outcome ? readVotes : readOwnVote)(api, study.id, stage)),
   ]);
-  return parts.flat().sort((a, b) => b.at.localeCompare(a.at));
+  return parts.flat();
 }

@@ -1,19 +1,31 @@
-// Stores a reconciler's choices in the browser, and sends them one write at a time. It has the states and the page
-// handling of the client's Draft, which does the same for extraction.
-import type { DraftStatus, Reconciliation, Schemas, TextStore } from '@evidenced/client';
+// A reconciler's choices: stored in the browser at once, and sent by the autosave that extraction uses too.
+import {
+  Autosave,
+  type DraftStatus,
+  type Reconciliation,
+  type Schemas,
+  type TextStore,
+  type Timers,
+} from '@evidenced/client';
 import { bodyOf } from '../api';
 import { BrowserCopy } from '../form/browser-copy';
 import { fingerprint, type Resolution } from './resolution';
 
-const DEBOUNCE_MS = 600,
-  RETRY_MS = 5000;
+const RETRY_MS = 5000;
 
 /** `bases` are the fingerprints of what the server may have: the last confirmed write, and one that was under way. */
 type Unsent = { resolution: Resolution; inputEtag: string; bases: string[] };
 
-type Options = { task: Reconciliation; stored: Resolution; inputEtag: string; store: TextStore; name: string };
+type Options = {
+  task: Reconciliation;
+  stored: Resolution;
+  inputEtag: string;
+  store: TextStore;
+  name: string;
+  timers: Timers;
+};
 
-export class Autosave {
+export class ResolutionDraft {
   readonly task: Reconciliation;
   resolution: Resolution;
   /** Unsent choices from a closed tab, which no longer fit the task. */
@@ -24,20 +36,31 @@ export class Autosave {
   readonly #inputEtag: string;
   readonly #unsent: BrowserCopy<Unsent>;
   readonly #setAside: BrowserCopy<Resolution>;
+  readonly #autosave: Autosave;
   #stored: Resolution;
   #unconfirmed: Resolution | null = null;
   #isKeptHere = true;
-  #isClosed = false;
-  #queue = Promise.resolve();
-  #timer = 0;
+  /** The server refused it, so only an edit or a flush sends again. */
+  #refused: Resolution | null = null;
 
-  constructor({ task, stored, inputEtag, store, name }: Options) {
+  constructor({ task, stored, inputEtag, store, name, timers }: Options) {
     this.task = task;
     this.resolution = this.#stored = stored;
     this.#inputEtag = inputEtag;
     this.#unsent = new BrowserCopy(store, name);
     this.#setAside = new BrowserCopy(store, `${name} set aside`);
     this.setAside = this.#setAside.read();
+    this.#autosave = new Autosave({
+      timers,
+      isDue: () => this.#isDirty && this.resolution !== this.#refused,
+      write: async () => {
+        this.error = await this.#write().then(
+          () => null,
+          (error: unknown) => error,
+        );
+      },
+      onSettled: () => this.onChange(),
+    });
   }
 
   get state(): { status: DraftStatus; unsent: number; isKeptHere: boolean } {
@@ -70,23 +93,13 @@ export class Autosave {
   set(resolution: Resolution): void {
     this.resolution = resolution;
     this.#storeInBrowser();
-    this.#schedule(DEBOUNCE_MS);
+    this.#autosave.schedule();
     this.onChange();
   }
 
   /** Sends what is unsent. A failure is left in `error`. */
   flush(): Promise<void> {
-    clearTimeout(this.#timer);
-    return (this.#queue = this.#queue
-      .then(() => this.#write())
-      .then(
-        () => null,
-        (error: unknown) => error,
-      )
-      .then((error) => {
-        this.error = error;
-        this.onChange();
-      }));
+    return this.#autosave.flush();
   }
 
   /** Rejects unless the server has the current resolution. */
@@ -96,13 +109,13 @@ export class Autosave {
   }
 
   wake(): void {
+    this.#autosave.backOff(0);
     void this.flush();
   }
 
-  /** Makes a last attempt to send. What stays unsent is left for `resume`. */
-  close(): Promise<void> {
-    this.#isClosed = true;
-    return this.flush();
+  /** What is unsent is left for `resume`. */
+  close(): void {
+    this.#autosave.close();
   }
 
   get #isDirty(): boolean {
@@ -122,19 +135,16 @@ export class Autosave {
       !this.#isDirty || this.#unsent.write({ resolution: this.resolution, inputEtag: this.#inputEtag, bases });
   }
 
-  #schedule(delayMs: number): void {
-    clearTimeout(this.#timer);
-    if (!this.#isClosed) this.#timer = setTimeout(() => this.flush(), delayMs);
-  }
-
   async #write(): Promise<void> {
     while (this.#isDirty) {
       // A write whose response was lost must be repeated unchanged, or the next one would look stale.
       const sent = (this.#unconfirmed ??= this.resolution);
       this.#storeInBrowser();
       const fate = await this.task.autosave(sent, { patienceMs: RETRY_MS });
-      if (fate.kind !== 'success' && (fate.kind !== 'refused' || fate.problem.retryable)) this.#schedule(RETRY_MS);
-      else this.#unconfirmed = null;
+      const isRefused = fate.kind === 'refused' && !fate.problem.retryable;
+      if (isRefused) this.#refused = sent;
+      if (isRefused || fate.kind === 'success') this.#unconfirmed = null;
+      else this.#autosave.backOff(RETRY_MS);
       this.claimHeld = bodyOf<Schemas['ReconciliationDraftReceipt']>(fate).claimHeld;
       this.#stored = sent;
       this.#storeInBrowser();
