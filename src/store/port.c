@@ -94,6 +94,12 @@ struct evd_store_result evd_txn_open(struct evd_store *store, enum evd_read_kind
     return result;
 }
 
+/* A long read makes thousands of calls, and one that times out must not end it. Its snapshot stays the same. */
+static bool should_repeat(const struct evd_txn *txn, struct evd_store_result result, unsigned tries) {
+    enum { LONG_READ_TRIES = 4 };
+    return txn->kind == EVD_READ_LONG && result.status == EVD_STORE_UNAVAILABLE && tries < LONG_READ_TRIES;
+}
+
 struct evd_store_result evd_txn_get(struct evd_txn *txn, const struct evd_key *keys, size_t count,
                                     struct evd_image *ret_images) {
     assert(txn->phase == EVD_TXN_READING && count <= EVD_LIMIT_READ_KEYS);
@@ -101,6 +107,8 @@ struct evd_store_result evd_txn_get(struct evd_txn *txn, const struct evd_key *k
     for (size_t i = 0; i < count; i++)
         key_check(txn->store, &keys[i]);
     struct evd_store_result result = txn->store->adapter->txn_get(txn, keys, count, ret_images);
+    for (unsigned tries = 1; should_repeat(txn, result, tries); tries++)
+        result = txn->store->adapter->txn_get(txn, keys, count, ret_images);
     get_tell(txn->store, keys, count);
     return result;
 }
@@ -114,6 +122,8 @@ struct evd_store_result evd_txn_scan(struct evd_txn *txn, const struct evd_range
     assert(range->equal_count == 0 || range->equal != NULL);
     assert(range->index->path_count > 0 || !range->descending);
     struct evd_store_result result = store->adapter->txn_scan(txn, range, ret_keys, ret_images, &found);
+    for (unsigned tries = 1; should_repeat(txn, result, tries); tries++)
+        result = store->adapter->txn_scan(txn, range, ret_keys, ret_images, &found);
     if (result.status == EVD_STORE_OK) *ret_count = found;
     if (store->observer != NULL) store->observer(store->observer_self, "scan", range->index->on, found);
     return result;
