@@ -205,9 +205,11 @@ static struct evd_text number_of(const struct evd_answer_value *value, struct ev
 /* Newton's method, which descends to the root from above. Pure rules do not link the maths library. */
 static double square_root(double square) {
     assert(square >= 1);
-    double root = square;
-    for (double next = (root + 1) / 2; next < root; next = (root + square / root) / 2)
+    double root = square, next = (square + 1) / 2;
+    while (next < root) {
         root = next;
+        next = (root + square / root) / 2;
+    }
     return root;
 }
 

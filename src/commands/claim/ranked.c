@@ -42,7 +42,7 @@ static bool next_candidate(const struct evd_call *call, struct evd_ranked_walk *
 }
 
 static void read_page(struct evd_call *call, struct evd_ranked_walk *walk) {
-    const struct evd_study *studies[LARGEST_PAGE];
+    const struct evd_study *studies[LARGEST_PAGE] = {0};
     bool is_filled = evd_pool_is_filled(walk->rules);
     evd_uuid study;
     evd_reader_fetch(call);
