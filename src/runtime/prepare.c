@@ -6,6 +6,7 @@
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/body.h"
+#include "evidenced/runtime/pacing.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -63,6 +64,17 @@ static struct evd_text options_of(struct evd_call *call) {
 
 void evd_call_evict_body(const struct evd_call *call) {
     if (call->body_is_mapped) (void)madvise((void *)(uintptr_t)call->body.bytes, call->body.size_bytes, MADV_DONTNEED);
+}
+
+/* Left alone, the kernel writes a spooled body to disk in one burst, and every commit waits for all of it. */
+static void write_back_body(const struct evd_call *call) {
+    enum { STEP_BYTES = 512 << 10 };
+    if (!call->body_is_mapped) return;
+    for (size_t at = 0; at < call->body.size_bytes && evd_call_is_paced(call); at += STEP_BYTES) {
+        size_t left_bytes = call->body.size_bytes - at;
+        (void)msync((void *)(uintptr_t)(call->body.bytes + at), left_bytes < STEP_BYTES ? left_bytes : STEP_BYTES,
+                    MS_SYNC);
+    }
 }
 
 /* Hashes without making a spooled body resident. */
@@ -132,6 +144,7 @@ static struct evd_outcome parse(struct evd_call *call) {
         if (!evd_json_read(command->request, json, call->arena, call->request, &fault)) return malformed(call, &fault);
         evd_arena_reset(&call->attempt_arena); /* the call may wait in a lane, and the tree is large */
     }
+    if (command->references) write_back_body(call);
     if (evd_command_is_ledgered(command)) call->digest = digest_of(call);
     return command->parse == NULL ? evd_ok() : command->parse(call);
 }
