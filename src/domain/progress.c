@@ -234,3 +234,20 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         row->left_to_others += sign * fact->needs_vote;
     }
 }
+
+static bool holds_all_of(const struct evd_stage_rules *other, const struct evd_stage_rules *rules) {
+    const struct evd_settings_version *settings = other->settings;
+    return evd_uuid_equal(settings->profile, rules->settings->profile) && !evd_stage_is_batched(other) &&
+           settings->closure == NULL &&
+           (evd_uuid_is_nil(settings->requires_include) ||
+            evd_uuid_equal(settings->requires_include, rules->settings->requires_include));
+}
+
+bool evd_stage_takes_no_votes(const struct evd_stage_rules *rules) {
+    for (size_t i = 0; i < rules->workflow->count; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        if (other->stage->status.value == EVD_STAGE_STATUS_COMPLETED && (other == rules || holds_all_of(other, rules)))
+            return true;
+    }
+    return evd_stage_refuse_external(rules->stage).code != EVD_OK;
+}

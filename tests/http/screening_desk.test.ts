@@ -83,6 +83,20 @@ test('my votes and my counts follow corrections, withdrawals, ties, merges and r
   assert.equal((await body(review.admin.get(`${screening.path}/progress`))).ownScreening, undefined);
 });
 
+test('nothing is left for me while no vote can be given', async () => {
+  const { review, screening, ada, counts } = await team(2, 'dual'), { admin } = review;
+  const sibling = `${review.path}/stages/${(await body(admin.post(`${review.path}/stages`, { name: 'Again', profileId: screening.profile }))).id}`;
+  await body(screening.decide(ada, review.studies[0]!, 'include'));
+  for (const stage of [screening.path, sibling]) {
+    await body(admin.finish(`${stage}/complete`, { body: {} }));
+    assert.deepEqual([await counts(ada), (await screening.next(ada)).reason], [[1, 0], 'stageCompleted']);
+    await body(admin.post(`${stage}/reopen`, { reason: 'One is left' }));
+    assert.deepEqual(await counts(ada), [1, 1]);
+  }
+  await body(admin.post(`${review.path}/enrolment`, { enrolled: false }));
+  assert.deepEqual(await counts(ada), [1, 0]);
+});
+
 test('highlighted terms change without a publication', async () => {
   const { review, screening, ada } = await team(1, 'dual'), { admin } = review, path = `${review.path}/highlights`;
   const profile = async () => (await body(admin.get(`${review.path}/profiles/${screening.profile}`))).version, version = await profile();

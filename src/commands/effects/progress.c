@@ -49,6 +49,7 @@ static struct evd_own_screening *own_screening(struct evd_call *call, const stru
         own.screened = row->included + row->excluded;
         own.left -= row->left_to_others;
     }
+    if (call->membership->archived || evd_stage_takes_no_votes(state->rules)) own.left = 0;
     return evd_arena_copy(evd_call_arena(call), &own, sizeof own);
 }
 
