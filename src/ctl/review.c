@@ -38,8 +38,8 @@ static json_t *further_ids(struct evd_ctl *ctl) {
     return ids;
 }
 
-static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id) {
-    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
+static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, NULL, NULL);
     struct evd_ctl_answer response;
     call.content_type = "application/json";
     enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, ctl->operands[0], EVD_LIMIT_COMMAND_BODY_BYTES, &call.body);
@@ -51,7 +51,7 @@ static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, 
 }
 
 static enum evd_ctl_exit create_profile(struct evd_ctl *ctl) {
-    return send_file(ctl, EVD_CTL_PATH_CREATE_PROFILE, NULL);
+    return send_file(ctl, EVD_CTL_PATH_CREATE_PROFILE);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_profile_create = {
@@ -68,7 +68,20 @@ const struct evd_ctl_verb evd_ctl_verb_profile_create = {
 };
 
 static enum evd_ctl_exit edit_profile(struct evd_ctl *ctl) {
-    return send_file(ctl, EVD_CTL_PATH_EDIT_PROFILE, evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE));
+    const char *id = evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE);
+    struct evd_text text;
+    enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, ctl->operands[0], EVD_LIMIT_COMMAND_BODY_BYTES, &text);
+    if (status != EVD_CTL_DONE) return status;
+    json_t *body = json_loadb(text.bytes, text.size_bytes, 0, NULL);
+    (void)json_object_del(body, "name");
+    if (json_object_get(body, "baseVersion") == NULL || evd_ctl_has(ctl, EVD_CTL_OPTION_BASE_VERSION)) {
+        json_int_t base = 0;
+        status = evd_ctl_base(ctl, EVD_CTL_PATH_GET_PROFILE, id, "version", &base);
+        (void)json_object_set_new(body, "baseVersion", json_integer(base));
+    }
+    if (status == EVD_CTL_DONE) return evd_ctl_post(ctl, EVD_CTL_PATH_EDIT_PROFILE, id, body);
+    json_decref(body);
+    return status;
 }
 
 const struct evd_ctl_verb evd_ctl_verb_profile_edit = {
@@ -77,10 +90,11 @@ const struct evd_ctl_verb evd_ctl_verb_profile_edit = {
     .operand = EVD_CTL_OPERAND_FILE,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(BASE_VERSION),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE),
     .summary = "Replace a profile's draft.",
-    .details = "FILE is JSON: {\"baseVersion\", \"definition\"}. `profile show` prints the version.",
+    .details = "FILE is as for `profile create`; its name is not read. A \"baseVersion\" in it is the default of "
+               "--base-version.",
     .run = edit_profile,
 };
 
@@ -123,7 +137,7 @@ const struct evd_ctl_verb evd_ctl_verb_highlights_show = {
 };
 
 static enum evd_ctl_exit set_highlights(struct evd_ctl *ctl) {
-    return send_file(ctl, EVD_CTL_PATH_SET_HIGHLIGHTS, NULL);
+    return send_file(ctl, EVD_CTL_PATH_SET_HIGHLIGHTS);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_highlights_set = {

@@ -255,7 +255,10 @@ test('evidencectl manages profiles, batches, claims and conflicts', async () => 
   const ctl = (words: string, input = '') => execFileSync(`${process.env['EVIDENCED_BIN']}/evidencectl`,
     [...words.split(' '), '--server', daemon.api, '--token-file', tokenFile, '--project', review.project], { encoding: 'utf8', input }).trim();
   const profile = ctl('profile create examples/profile.json');
-  ctl(`profile edit - --profile ${profile}`, JSON.stringify({ baseVersion: 1, definition: single }));
+  ctl(`profile edit - --profile ${profile}`, JSON.stringify({ baseVersion: 1, definition: dual }));
+  assert.throws(() => ctl(`profile edit ${profile} -`, JSON.stringify({ baseVersion: 1, definition: single })), /StaleBase/);
+  assert.throws(() => ctl(`profile edit ${profile} examples/profile.json --base-version 1`), /StaleBase/);
+  ctl(`profile edit ${profile} -`, JSON.stringify({ name: 'As for profile create', definition: single }));
   assert.match(ctl(`profile show ${profile}`), /single/);
   assert.match(ctl('profile list'), /Title and abstract/);
   ctl('highlights set -', JSON.stringify({ baseVersion: 0, include: ['random*'] }));
