@@ -158,18 +158,41 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
     }
 }
 
-static void want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_export_page *page) {
+/* Returns how many are records of their own. Only those can be large. */
+static size_t want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_export_entry *entry) {
+    size_t unpacked = 0;
+    entry->revisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, entry->pins.count);
+    for (size_t i = 0; i < entry->pins.count; i++) {
+        evd_revision_want_pinned(call, reads, entry->map, &entry->pins.items[i], &entry->revisions[i]);
+        unpacked += evd_uuid_is_nil(evd_pin_map_pack(entry->map, &entry->pins.items[i]));
+    }
+    return unpacked;
+}
+
+/* The size of answers is unknown until they are read, so they are fetched in parts, and the page ends when it is full.
+ */
+static void read_revisions(struct evd_call *call, struct evd_export_page *page) {
+    enum { UNPACKED_PER_FETCH = 200, FULL_PAGE_BYTES = 2 * EVD_LIMIT_EXPORT_PIECE };
+    struct evd_revision_reads reads = {0};
+    size_t unpacked = 0, held_bytes = evd_call_arena(call)->held_bytes;
     for (size_t i = 0; i < page->count; i++) {
         struct evd_export_entry *entry = &page->entries[i];
         if (entry->left_out) continue;
-        page->corrupt |= entry->map == NULL || !evd_pins_unpack(entry->map->pins, &entry->pins) ||
-                         (int64_t)entry->pins.count != entry->version->pin_count;
-        if (page->corrupt) return;
-        entry->revisions =
-            EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, entry->pins.count);
-        for (size_t pin = 0; pin < entry->pins.count; pin++)
-            evd_revision_want_pinned(call, reads, entry->map, &entry->pins.items[pin], &entry->revisions[pin]);
+        if (unpacked >= UNPACKED_PER_FETCH) {
+            evd_revisions_fetch(call, &reads);
+            unpacked = 0;
+            if (evd_call_arena(call)->held_bytes > held_bytes + FULL_PAGE_BYTES) {
+                page->count = i;
+                page->whole = false;
+                return;
+            }
+        }
+        page->corrupt = entry->map == NULL || !evd_pins_unpack(entry->map->pins, &entry->pins) ||
+                        (int64_t)entry->pins.count != entry->version->pin_count;
+        if (page->corrupt) break;
+        unpacked += want_revisions(call, &reads, entry);
     }
+    evd_revisions_fetch(call, &reads);
 }
 
 void evd_export_read_entries(struct evd_call *call, const struct evd_export *export) {
@@ -188,9 +211,7 @@ void evd_export_read_entries(struct evd_call *call, const struct evd_export *exp
     for (size_t i = 0; export->part->has_names && i < page->count; i++)
         EVD_WANT(call, PERSON, page->entries[i].version->author, &page->entries[i].author);
     evd_reader_fetch(call);
-    struct evd_revision_reads reads = {0};
-    want_revisions(call, &reads, page);
-    evd_revisions_fetch(call, &reads);
+    read_revisions(call, page);
     if (export->part->gold != NULL && !page->corrupt) evd_export_read_gold_states(call, export->part, page);
 }
 

@@ -242,6 +242,37 @@ START_TEST(memory_does_not_grow_with_the_number_of_studies) {
 }
 END_TEST
 
+START_TEST(a_page_of_large_answers_ends_early_and_loses_none) {
+    enum { STUDIES = 13, ANSWERS = STUDIES * (LONG / LONG_SAVES) };
+    _Static_assert(ANSWERS <= EVD_LIMIT_EXPORT_PINS, "by their number they fit one page");
+    house_open(&house, 0);
+    house_furnish(&house, 3, 2);
+    long_form();
+    evd_uuid *studies = review_studies(&house, STUDIES);
+    char *answers = long_answers(0);
+    for (size_t i = 0; i < STUDIES; i++)
+        (void)review_complete(&house, 1, studies[i], answers);
+    struct streamed streamed = {0};
+    struct asked *asked =
+        asked_new(&house, &evd_command_export_answers_ndjson, of_form(), house.admin, evd_uuid_nil(), NULL);
+    asked_call(asked)->page.limit = PAGE;
+    size_t most_bytes = 0, exported = 0;
+    while (asked_piece(asked, &streamed))
+        if (asked_call(asked)->attempt_arena.held_bytes > most_bytes)
+            most_bytes = asked_call(asked)->attempt_arena.held_bytes;
+    ck_assert_int_eq(streamed.code, EVD_OK);
+    for (size_t i = 0; i < streamed.size_bytes; i++)
+        exported += streamed.bytes[i] == '{' && strncmp(streamed.bytes + i, "{\"question\"", 11) == 0;
+    ck_assert_uint_eq(exported, ANSWERS);
+    ck_assert_uint_lt(most_bytes, (size_t)ANSWERS * LONG_BYTES);
+    asked_drop(asked);
+    streamed_done(&streamed);
+    free(answers);
+    free(studies);
+    end();
+}
+END_TEST
+
 static struct {
     char calls[4096];
     size_t size;
@@ -377,6 +408,6 @@ END_TEST
 EVD_TEST_MAIN("commands: exports in pieces", what_is_damaged_ends_an_export_and_is_never_left_out,
               a_session_larger_than_a_piece_is_cut_and_stays_the_version_it_was,
               a_piece_whose_snapshot_is_lost_is_made_again_and_nothing_is_missing_nor_there_twice,
-              memory_does_not_grow_with_the_number_of_studies,
+              memory_does_not_grow_with_the_number_of_studies, a_page_of_large_answers_ends_early_and_loses_none,
               the_store_calls_of_a_page_are_these_however_many_answers_there_are,
               the_manifest_counts_and_digests_what_the_files_hold)
