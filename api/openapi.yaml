@@ -40094,7 +40094,7 @@ components:
           type: integer
           format: int64
           description: Studies that need a vote which the caller could give, including those that are skipped or that a colleague
-            has open.
+            has open. 0 in a completed or external stage, and in an archived project.
         batched:
           type: boolean
           description: The stage uses batches, and `left` includes the studies that are not open yet.

@@ -437,7 +437,7 @@ outcomes:
   SizeLimitExceeded:
     means: The request exceeds a size limit.
     when: |
-      More than 10,000 answers in a session, 200 reviewers or 64 forms on a study, 32 stages on a form, or 2,000 members in
+      More than 10,000 answers or 8 MiB in a session, 200 reviewers or 64 forms on a study, 32 stages on a form, or 2,000 members in
       a project. For drafts, `limit` is `draftContent` (too large for one Save) or `draftCopies` (eight unresolved conflict
       copies exist; this content was **not** stored and the client must keep it).
     do: Show `detail`. Reduce the size before sending again.

@@ -221,3 +221,21 @@ test('any session is read by its id by who may see others and its own reviewer, 
       assert.equal(theirs.detail, (await person.refused('NotFound', 'GET', `${review.path}/sessions/${newKey()}${more}`)).detail);
     }
 });
+
+test('a session cannot be saved past the size at which it can still be read', async () => {
+  const ids = Array.from({ length: 110 }, (_, i) => `long${i}`), value = '😀'.repeat(20_000); // 104 of them fit in 8 MiB
+  const { form, stage } = await review.addForm({ target: 1 }, ids.map(id => ({ id, label: id, kind: 'text' })));
+  const session = review.session(review.studies[0], form);
+  let baseVersion: string | null = null;
+  const save = async (questions: string[], text: string, withdrawn: string[] = []) => {
+    const answers = Object.fromEntries(questions.map(id => [id, text]));
+    const reply = await ada.post(`${session}/save`, review.body(answers, { stage, baseVersion, withdrawn: withdrawn.map(question => ({ question })) }));
+    if (reply.status === 200) baseVersion = reply.json.versionId;
+    return reply.json.detail ?? reply.json.answerCount;
+  };
+  for (let from = 0; from < 104; from += 13) assert.equal(await save(ids.slice(from, from + 13), value), from + 13);
+  assert.equal(await save(['long104'], value), 'The limit is 8 MiB of answers, notes and quotes in a session.');
+  assert.equal(await save(['long105'], 'Short'), 105);
+  assert.equal(await save(['long104'], value, ['long0']), 105);
+  assert.equal((await ada.get(session)).json.answers.length, 105);
+});

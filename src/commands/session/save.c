@@ -7,6 +7,7 @@
 #include "commands/session/taken_back.h"
 #include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/session_size.h"
 #include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
 
@@ -20,7 +21,7 @@ struct save {
     size_t change_count;
     struct evd_exposed exposed;
     struct evd_pins pins; /* as they will be */
-    bool touches_elements;
+    bool touches_elements, has_long_answer;
     const struct evd_annotation_revision **pinned; /* all the base holds, in its pins' order; NULL: not needed */
     bool *skipped;                                 /* of each, whether it is replaced and therefore not read */
     struct evd_answer *base_answers;               /* what they say; NULL with `pinned`: one is lost */
@@ -108,11 +109,30 @@ static bool touches_elements(const struct evd_call *call, const struct save *sta
     return false;
 }
 
-/* The values behind the base's pins: for Complete to judge the whole set, and for a Save of more than plain answers. */
+static struct evd_answer answer_of(const struct evd_answer_change *asked) {
+    return (struct evd_answer){.question = asked->question,
+                               .path = asked->path.items,
+                               .path_count = asked->path.count,
+                               .value = &asked->value,
+                               .notes = asked->notes,
+                               .quotes = EVD_QUOTES_INIT(asked->quotes)};
+}
+
+static bool has_long_answer(const struct save *state) {
+    for (size_t i = 0; i < state->changed_count; i++) {
+        struct evd_answer answer = answer_of(state->changed[i].asked);
+        if (evd_answer_size_bytes(&answer) > EVD_LONG_ANSWER_BYTES) return true;
+    }
+    return false;
+}
+
+/* The values behind the base's pins: for Complete to judge the whole set, and for a Save of elements or long answers.
+ */
 static void want_pinned(struct evd_call *call, struct save *state) {
     struct evd_pins base = state->read.base_pins;
     state->touches_elements = touches_elements(call, state);
-    if (base.count == 0 || (!is_complete(call) && !state->touches_elements)) return;
+    state->has_long_answer = has_long_answer(state);
+    if (base.count == 0 || (!is_complete(call) && !state->touches_elements && !state->has_long_answer)) return;
     state->pinned = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, base.count);
     state->skipped = EVD_NEW_ARRAY(evd_call_arena(call), bool, base.count);
     for (size_t i = 0; !state->touches_elements && i < state->changed_count; i++) {
@@ -211,14 +231,9 @@ static void collect_changes(struct evd_call *call, struct save *state) {
 }
 
 static struct evd_answer answer_of_change(struct evd_call *call, const struct save *state, size_t at) {
-    const struct evd_answer_change *asked = state->changed[at].asked;
-    return (struct evd_answer){.question = asked->question,
-                               .path = asked->path.items,
-                               .path_count = asked->path.count,
-                               .value = &asked->value,
-                               .notes = asked->notes,
-                               .quotes = EVD_QUOTES_INIT(asked->quotes),
-                               .pointer = evd_text_print(evd_call_arena(call), "/answers/%zu", at)};
+    struct evd_answer answer = answer_of(state->changed[at].asked);
+    answer.pointer = evd_text_print(evd_call_arena(call), "/answers/%zu", at);
+    return answer;
 }
 
 static void withdraw_below(struct save *state) {
@@ -260,6 +275,15 @@ static void check_whole(struct evd_call *call, struct save *state) {
     evd_answers_check_complete(state->read.definition, answers, count, &state->errors);
 }
 
+static struct evd_outcome refuse_size(struct evd_call *call, const struct save *state) {
+    if (state->pins.count > EVD_LIMIT_PINS)
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PINS, "answers in a session");
+    if (!state->has_long_answer) return evd_ok();
+    size_t count;
+    const struct evd_answer *answers = whole_set(call, state, &count);
+    return evd_session_size_refuse(answers, count, evd_call_arena(call));
+}
+
 static bool form_version_fits(struct evd_call *call, struct save *state) {
     const struct evd_save_request *request = options_of(call)->request;
     int64_t pinned = state->read.session == NULL ? 0 : state->read.session->pinned_form_version;
@@ -282,8 +306,8 @@ static struct evd_outcome validate(struct evd_call *call, struct save *state) {
         struct evd_outcome conflict = evd_conflicts_refuse(state->read.session, changes, evd_call_arena(call));
         if (conflict.code != EVD_OK) return conflict;
     }
-    if (state->pins.count > EVD_LIMIT_PINS)
-        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PINS, "answers in a session");
+    struct evd_outcome size = refuse_size(call, state);
+    if (size.code != EVD_OK) return size;
     if (form_version_fits(call, state)) {
         if (is_complete(call))
             check_whole(call, state);
