@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { until } from '../http/locks/cluster.js';
 import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
@@ -59,8 +60,11 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
   const context = page.context();
   await page.close();
   const study = review.studies[Number(refused.at(-1))]!;
-  await body(review.admin.post(`${screening.path}/studies/${study}/claim/release`, { reviewerId: ada.id }));
-  await body(screening.decide(await review.member('reviewer'), study, 'exclude'));
+  const colleague = await review.member('reviewer');
+  await until('the colleague’s vote', async () => { // a claim that the closed page had sent may arrive after the release
+    await body(review.admin.post(`${screening.path}/studies/${study}/claim/release`, { reviewerId: ada.id }));
+    return (await screening.decide(colleague, study, 'exclude')).status === 200;
+  });
 
   page = await context.newPage();
   await page.goto(url);

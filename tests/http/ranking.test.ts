@@ -11,7 +11,7 @@ import { expectFlow } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { merge, split } from './support/merging.js';
 import { expireDaemons } from './support/mongodb.js';
-import { ranked, screenNext } from './support/ranking.js';
+import { closeScreening, ranked, screenNext } from './support/ranking.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -57,7 +57,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   assert.equal(open.stopping!.statement, 'If you stop now, recall is at least 55%, with 95% confidence.');
 
   const claimed = (await screening.next(ada)).study!;
-  await body(admin.finish(`${path}/ranking/close`, { body: { baseVersion: 1, recallTarget: '0.55' } }));
+  await closeScreening(screening, { baseVersion: 1, recallTarget: '0.55' });
   const closed = await ranked(screening);
   assert.deepEqual([closed.closure!.targetMet, closed.closure!.p, closed.closure!.setAside], [true, open.stopping!.p, 18]);
   assert.deepEqual(closed.stopping, open.stopping); // by the target that it was closed with
@@ -118,7 +118,7 @@ test('second votes keep up, and the labels follow corrections, removals, republi
   await verified(review);
 
   await ranked(screening);
-  await body(admin.finish(`${screening.path}/ranking/close`, { body: { baseVersion: 1, force: true } }));
+  await closeScreening(screening, { baseVersion: 1, force: true });
   const profile = `${review.path}/profiles/${screening.profile}`;
   const edited = await body(admin.post(`${profile}/draft`, { baseVersion: (await body(admin.get(profile))).version, definition: { criteria: 'Other', agreement: { mode: 'dual' } } }));
   await body(admin.finish(`${profile}/publications`, { body: { baseVersion: edited.version, policy: { completed: 'notCounted' } } }));
@@ -148,7 +148,7 @@ test('the test and the methods follow merges, splits, an undone import and chang
 
   await idle(review);
   await ranked(screening);
-  await body(admin.finish(`${path}/ranking/close`, { body: { baseVersion: 1, recallTarget: '0.55' } }));
+  await closeScreening(screening, { baseVersion: 1, recallTarget: '0.55' });
   assert.match(await methods(review), /relevance, by .*\(n = 6\) were set aside\.\n/);
   await merge(review, unseen[0]!, unseen[1]!);
   await body(screening.decide(ada, excluded, 'include', { baseDecision: (await screening.read(ada, excluded)).own!.id }));

@@ -1,5 +1,6 @@
 // A screening stage with priority order.
 import { setTimeout } from 'node:timers/promises';
+import { until } from '../locks/cluster.js';
 import type { Caller, Schemas } from './caller.js';
 import { body, type Screening } from './screening.js';
 
@@ -10,6 +11,14 @@ export async function ranked({ review, path }: Screening, query = ''): Promise<S
     if (ranking.current) return ranking;
   }
   throw new Error('timed out waiting for the ranking');
+}
+
+/** Retries while it is Fenced, because the pool can open, and outdate the ranking, just after `ranked`. */
+export async function closeScreening({ review, path }: Screening, request: Schemas['CloseScreeningRequest']): Promise<void> {
+  await body(until('a current ranking', async () => {
+    const reply = await review.admin.finish(`${path}/ranking/close`, { body: request });
+    return reply.problem.outcome === 'Fenced' ? undefined : reply;
+  }));
 }
 
 /** Votes on the study that Next offers, and returns it. */

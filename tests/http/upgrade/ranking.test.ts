@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { idle } from '../support/adoption.js';
 import { expectFlow } from '../support/flow.js';
-import { ranked, screenNext } from '../support/ranking.js';
+import { closeScreening, ranked, screenNext } from '../support/ranking.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
@@ -18,8 +18,7 @@ testUpgrade('a stage of a release is ranked by its votes, which are no evidence 
   assert.deepEqual([state, records, labels, notDrawn, stopping!.p], ['trained', 12, 4, 4, '1']);
   assert.equal(await screenNext(screening, ada, () => true), review.studies[11]);
   await idle(review);
-  await ranked(screening);
-  await body(admin.finish(`${screening.path}/ranking/close`, { body: { baseVersion: 2, force: true } }));
+  await closeScreening(screening, { baseVersion: 2, force: true });
   await expectFlow(review, { excluded_automatic: 7, records_screened: 5, dbr_awaiting_screening: 0 });
   const progress = await body(admin.get(`${screening.path}/progress`));
   assert.deepEqual([progress.studies, progress.setAside], [5, 7]);
