@@ -20,6 +20,9 @@ static const struct evd_options plain, skipping = {.skip_refused = true}, dry = 
 /* Two batches: 1000 rows and 200. */
 enum { ROWS = 1200 };
 
+/* Also two batches, by their bytes. Tests that import again and again take these, which cost much less. */
+enum { LONG_ROWS = 24, ABSTRACT_BYTES = EVD_LIMIT_IMPORT_BATCH_BYTES / 20 };
+
 static void begin(void) {
     house_open_scripted(&house, 0);
     house_furnish(&house, 1, 2);
@@ -48,6 +51,24 @@ static evd_uuid begun_rows(unsigned first, unsigned count, struct evd_options op
     char *csv = imports_csv(first, count);
     evd_uuid operation = begun(csv, options);
     free(csv);
+    return operation;
+}
+
+static evd_uuid begun_long_rows(unsigned first, struct evd_options options) {
+    char *csv = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&csv, &size);
+    if (out == NULL) abort();
+    (void)fprintf(out, "title,doi,abstract\n");
+    for (unsigned i = first; i < first + LONG_ROWS; i++)
+        (void)fprintf(out, "T%u,10.1/%u,%0*u\n", i, i, ABSTRACT_BYTES, i);
+    (void)fclose(out);
+    evd_uuid operation = begun(csv, options);
+    free(csv);
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    ck_assert_ptr_nonnull(BEHIND_READ(&house, import_batch, evd_import_batch_id(operation, 1), &arena));
+    evd_arena_done(&arena);
     return operation;
 }
 
@@ -229,11 +250,11 @@ START_TEST(a_step_whose_store_fails_is_tried_until_it_succeeds) {
     static const enum evd_store_status statuses[] = {EVD_STORE_UNAVAILABLE, EVD_STORE_FULL, EVD_STORE_CONFLICT};
     for (size_t i = 0; i < sizeof statuses / sizeof *statuses; i++) {
         begin();
-        evd_uuid import = begun_rows(0, ROWS, plain);
+        evd_uuid import = begun_long_rows(0, plain);
         scripted_answer(house.script, SCRIPTED_COMMIT, statuses[i], 50);
         imports_run(&imports);
-        expect(import, "succeeded", ROWS, 0);
-        ck_assert_uint_eq(studies(), ROWS);
+        expect(import, "succeeded", LONG_ROWS, 0);
+        ck_assert_uint_eq(studies(), LONG_ROWS);
         end();
     }
 }
@@ -244,11 +265,11 @@ START_TEST(a_step_of_unknown_fate_takes_effect_once) {
                                                SCRIPTED_LANDED_IN_THE_DARK, SCRIPTED_LOST_IN_THE_DARK};
     for (size_t i = 0; i < sizeof fates / sizeof *fates; i++) {
         begin();
-        evd_uuid import = begun_rows(0, ROWS, plain);
+        evd_uuid import = begun_long_rows(0, plain);
         scripted_unknown(house.script, fates[i], 2);
         imports_run(&imports);
-        expect(import, "succeeded", ROWS, 0);
-        ck_assert_uint_eq(studies(), ROWS);
+        expect(import, "succeeded", LONG_ROWS, 0);
+        ck_assert_uint_eq(studies(), LONG_ROWS);
         struct reply undo = imports_undo(&imports, house.admin, next_id++, import);
         scripted_unknown(house.script, fates[i], 3);
         imports_run(&imports);
@@ -358,15 +379,15 @@ static void restart(void) {
 
 /* True: it had ended before it was stopped. */
 static bool import_with_a_stop_after(unsigned moves, unsigned first, struct evd_options options) {
-    evd_uuid import = begun_rows(first, ROWS, options);
+    evd_uuid import = begun_long_rows(first, options);
     for (unsigned i = 0; i < moves; i++)
         (void)imports_step(&imports);
     bool ended = !imports_step(&imports);
     restart();
     imports_run(&imports);
-    expect(import, "succeeded", ROWS, 0);
+    expect(import, "succeeded", LONG_ROWS, 0);
     json_t *rows = imports_rows(&imports, import, "added");
-    ck_assert_uint_eq(json_array_size(rows), ROWS);
+    ck_assert_uint_eq(json_array_size(rows), LONG_ROWS);
     json_decref(rows);
     return ended;
 }
@@ -377,7 +398,7 @@ START_TEST(an_import_stopped_between_any_two_moves_ends_after_a_restart_with_eve
     begin();
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         bool ended = false;
-        for (unsigned moves = 0; !ended; moves++, first += ROWS)
+        for (unsigned moves = 0; !ended; moves++, first += LONG_ROWS)
             ended = import_with_a_stop_after(moves, first, all[i]);
     }
     end();
@@ -388,7 +409,7 @@ START_TEST(an_undo_stopped_between_any_two_moves_ends_after_a_restart) {
     bool ended = false;
     begin();
     for (unsigned moves = 0; !ended; moves++) {
-        evd_uuid import = begun_rows(0, ROWS, plain);
+        evd_uuid import = begun_long_rows(0, plain);
         imports_run(&imports);
         struct reply undo = imports_undo(&imports, house.admin, next_id++, import);
         for (unsigned i = 0; i < moves; i++)
@@ -398,7 +419,7 @@ START_TEST(an_undo_stopped_between_any_two_moves_ends_after_a_restart) {
         imports_run(&imports);
         struct reply seen = imports_look(&imports, imports_id(&undo, "id"));
         ck_assert_str_eq(text_of(&seen, "status"), "succeeded");
-        ck_assert_int_eq(count_of(&seen, "removed"), ROWS);
+        ck_assert_int_eq(count_of(&seen, "removed"), LONG_ROWS);
         ck_assert_uint_eq(studies(), 0);
         reply_done(&seen);
         reply_done(&undo);

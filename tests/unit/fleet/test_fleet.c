@@ -146,7 +146,7 @@ START_TEST(who_was_taken_for_dead_and_is_not_comes_back_as_another) {
 END_TEST
 
 static void leave_a_dead_one(unsigned number) {
-    struct evd_instance dead = {.base.id = {{0xDE, (uint8_t)(number >> 8), (uint8_t)number}},
+    struct evd_instance dead = {.base.id = command_id(100000 + number),
                                 .service_version = EVD_TEXT("0"),
                                 .level = 1,
                                 .address = EVD_TEXT("gone"),
