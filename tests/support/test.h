@@ -12,6 +12,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Check records the place of each assertion that holds, to locate a crash. That is slow under ASan, which prints a
+ * stack. */
+#ifdef __SANITIZE_ADDRESS__
+#undef ck_assert
+#undef ck_assert_msg
+#define ck_assert(condition)          ck_assert_msg(condition, "Assertion '%s' failed", #condition)
+#define ck_assert_msg(condition, ...) ((condition) ? (void)0 : ck_abort_msg(__VA_ARGS__))
+#endif
+
 /** Run the tests, each in a process of its own, print Check's totals, return the exit status. */
 int evd_test_run(const char *suite, const TTest *const *tests, size_t count);
 
