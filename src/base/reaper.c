@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Up to 250 MiB/s, which is more than the store may write. */
+/* Up to 250 MiB/s. */
 enum { STEP_BYTES = 1 << 20, STEP_PAUSE_MS = 4, SCAN_PERIOD_MS = 500 };
 
 struct held {

@@ -24,9 +24,7 @@ enum {
     BLOOM_BITS = 10,
     BUFFER_BYTES_PER_BUCKET = 512,
     CHEAP_TO_SORT_RECORDS = 10000,
-    BACKGROUND_BYTES_PER_SECOND = 128 << 20,
     BURST_BYTES = 256 << 10,
-    FLUSHES_PER_COMPACTION = 10, /* turns at the rate limiter */
     FORMAT_TEXT_BYTES = 24,
     MOST_FAMILIES = 16,
 };
@@ -62,17 +60,13 @@ static rocksdb_block_based_table_options_t *table_new(rocksdb_cache_t *cache) {
     return table;
 }
 
-/* A sync of the log waits for whatever the disk is doing, so flushes and compactions write in short bursts. */
+/* A sync of the log waits for whatever the disk is doing, so flushes and compactions write in short bursts.
+ * No rate limiter: that of RocksDB 7.8 can leave a compaction waiting for ever, and the store then never closes. */
 static void limit_background_writes(rocksdb_options_t *options) {
     char *error = NULL;
     /* Closing a log frees what was allocated ahead, all at once. The C API has no setter for this. */
     rocksdb_get_options_from_string(options, "allow_fallocate=false", options, &error);
     assert(error == NULL);
-    rocksdb_ratelimiter_t *limiter = rocksdb_ratelimiter_create(
-        BACKGROUND_BYTES_PER_SECOND, INT64_C(1000000) * BURST_BYTES / BACKGROUND_BYTES_PER_SECOND,
-        FLUSHES_PER_COMPACTION);
-    rocksdb_options_set_ratelimiter(options, limiter);
-    rocksdb_ratelimiter_destroy(limiter);
     rocksdb_options_set_writable_file_max_buffer_size(options, BURST_BYTES);
     rocksdb_options_set_bytes_per_sync(options, BURST_BYTES);
 }
