@@ -43,13 +43,17 @@ export class PdfView {
 
   /** Rejects if the first page cannot be read. */
   static async open(options: Options): Promise<PdfView> {
+    const refuse = (cause: unknown): never => {
+      throw unreadablePdf('This PDF is damaged: its pages cannot be read.', cause);
+    };
+    // If the viewer is closed while it waits for the first page, pdf.js rejects a promise that nobody can catch.
+    await options.pdf.getPage(1).catch(refuse);
+    options.signal.throwIfAborted();
     const view = new PdfView(options);
     await new Promise((resolve, reject) => {
       view.#events.on('pagesinit', resolve);
-      view.#viewer.pagesPromise.catch((cause: unknown) =>
-        reject(unreadablePdf('This PDF is damaged: its pages cannot be read.', cause)),
-      );
-    });
+      view.#viewer.pagesPromise.catch(reject);
+    }).catch(refuse);
     view.fitWidth();
     return view;
   }
