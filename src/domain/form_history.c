@@ -20,6 +20,14 @@ bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, i
     return evd_standing_qualifies(evd_standing_of(EVD_SESSION_COMPLETED, pinned_seq, seq, by_seq, (size_t)seq + 1));
 }
 
+bool evd_form_history_has_mappings(struct evd_form_history history, int64_t from_seq, int64_t to_seq) {
+    for (size_t i = 0; i < history.count; i++) {
+        const struct evd_definition_event *event = history.events[i];
+        if (event->seq > from_seq && event->seq <= to_seq && event->mappings.count > 0) return true;
+    }
+    return false;
+}
+
 bool evd_form_history_map(struct evd_form_history history, int64_t from_seq, int64_t to_seq, struct evd_text question,
                           struct evd_answer_value *value, struct evd_arena *arena) {
     bool changed = false;

@@ -49,10 +49,14 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
     screening->adopted += votes->is_adopted;
 }
 
-void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold, struct evd_uuids authors,
-                          struct evd_arena *arena) {
+void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
+                          enum evd_gold_state state, struct evd_uuids authors, struct evd_arena *arena) {
     if (gold == NULL || authors.count == 0) {
         form->unfinished++;
+        return;
+    }
+    if (state != EVD_GOLD_CURRENT) {
+        form->in_doubt++;
         return;
     }
     add_work(&form->team, authors, arena);
@@ -205,6 +209,8 @@ static void write_form(struct evd_buffer *out, const struct evd_methods_form *fo
     write_team(out, start, &form->team);
     write_shares(out, "The answers were", settled, COUNT(settled));
     write_gap(out, "Some studies have no final answers yet", form->unfinished, "They are not counted here.");
+    write_gap(out, "The final answers of some studies are outdated or queried", form->in_doubt,
+              "They are not counted here, or in the effect table.");
     evd_buffer_print(out, "[Say what the form collected%s.] ",
                      form->team.studies[1] + form->team.studies[2] > 0 ? ", and whether reviewers worked independently"
                                                                        : "");

@@ -6,6 +6,7 @@
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/task.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/export.h"
@@ -32,6 +33,7 @@ struct evd_methods_draft {
 struct form_work {
     bool is_in_form;
     const struct evd_gold_snapshot *gold;
+    enum evd_gold_state state;
     struct evd_uuids authors;
 };
 
@@ -88,6 +90,8 @@ static struct form_work read_work(struct evd_call *call, evd_uuid form, const st
         if (version != NULL && !evd_uuids_contain(work.authors, version->author))
             EVD_LIST_PUT(evd_call_arena(call), work.authors, NULL, &version->author);
     }
+    const struct evd_gold_subject subject = {.study = study, .snapshot = work.gold};
+    work.state = *evd_gold_states_read(call, form, call->cut.stamp, &subject, 1);
     return work;
 }
 
@@ -247,7 +251,8 @@ static void add_study(struct evd_methods_draft *draft, const struct evd_flow_rul
     }
     for (size_t i = 0; i < methods->form_count; i++)
         if (item->work[i].is_in_form)
-            evd_methods_add_gold(&methods->forms[i], item->work[i].gold, item->work[i].authors, draft->counters.arena);
+            evd_methods_add_gold(&methods->forms[i], item->work[i].gold, item->work[i].state, item->work[i].authors,
+                                 draft->counters.arena);
 }
 
 static struct evd_value time_value(int64_t time_ms) {

@@ -68,14 +68,28 @@ static struct evd_uuids candidates_at(struct evd_call *call, const struct readin
     return versions;
 }
 
+/* NULL if they are damaged. */
+static const struct evd_annotation_revision *const *read_revisions(struct evd_call *call,
+                                                                   const struct evd_gold_snapshot *gold) {
+    struct evd_answers answers = {0};
+    EVD_WANT(call, PIN_MAP, gold->base.id, &answers.map);
+    evd_reader_fetch(call);
+    evd_answers_read(call, &answers);
+    return evd_answers_are_whole(&answers) && (int64_t)answers.pins.count == gold->pin_count ? answers.revisions : NULL;
+}
+
 static bool has_stale_option(struct evd_call *call, const struct reading *reading,
                              const struct evd_gold_subject *subject) {
     const struct evd_gold_snapshot *gold = subject->snapshot;
     int64_t from_seq = gold->mapped_seq > gold->form_version ? gold->mapped_seq : gold->form_version;
     int64_t to_seq = evd_form_history_seq(reading->history, reading->stamp);
-    for (int64_t i = 0; from_seq < to_seq && i < gold->pin_count; i++) {
-        struct evd_answer_value value = subject->revisions[i]->value;
-        if (evd_form_history_map(reading->history, from_seq, to_seq, subject->revisions[i]->question, &value,
+    if (!evd_form_history_has_mappings(reading->history, from_seq, to_seq)) return false;
+    const struct evd_annotation_revision *const *revisions =
+        subject->revisions != NULL ? subject->revisions : read_revisions(call, gold);
+    if (revisions == NULL) return gold->pin_count > 0; /* damaged answers are not to be trusted either */
+    for (int64_t i = 0; i < gold->pin_count; i++) {
+        struct evd_answer_value value = revisions[i]->value;
+        if (evd_form_history_map(reading->history, from_seq, to_seq, revisions[i]->question, &value,
                                  evd_call_arena(call)))
             return true;
     }

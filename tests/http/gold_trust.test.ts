@@ -66,6 +66,7 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
   assert.deepEqual(await made.states(), expected.map((state, at) => `${at} ${state}`));
   assert.deepEqual((await made.file('answers.ndjson')).trim().split('\n').map(line => JSON.parse(line)).map(line => `${line.title} ${line.goldState}`).sort(), await made.states());
   for (const [at, state] of expected.entries()) assert.equal((await body(review.admin.get(`${made.task(at)}/gold`))).state, state);
+  assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /without changes \(n = 2\).*outdated or queried \(n = 5\)/s);
   for (const name of ['answers.csv', 'answers-long.csv', 'series.csv']) assert.match(await made.file(name), /^[^\r]*,gold\/state\r/);
 
   assert.deepEqual((await read(review, `/forms/${review.form}/tasks`)).items.map((task: { title: string }) => task.title).sort(), ['1', '4', '6']);

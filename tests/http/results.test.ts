@@ -112,9 +112,12 @@ test('a study that is merged, split, removed, queried or retracted is named, and
   assert.deepEqual([await effects(), await leftOut(review)], [['Lee 2020|0'], ['Ankle 2020||queried', 'Wrist 2020a||retracted', 'Wrist 2020b||noGold']]);
   assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study'), ['Lee 2020']);
   assert.deepEqual([...new Set(cells(await exported(review, 'results.csv'), 'study', 'gold_state'))], ['Ankle 2020|queried', 'Lee 2020|current']);
+  const methods = async () => (await review.admin.get(`${review.path}/exports/methods.txt`)).text;
+  assert.match(await methods(), /without changes \(n = 1\).*no final answers yet \(n = 2\).*outdated or queried \(n = 1\)/s);
 
   await republish(review, questions.slice(1), { policy: { completed: 'notCounted' } });
   assert.ok((await leftOut(review)).includes('Lee 2020||outdated'));
+  assert.match(await methods(), /no answers are final yet.*outdated or queried \(n = 2\)/s);
   assert.deepEqual(await all(earlier), bytes);
 });
 

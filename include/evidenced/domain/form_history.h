@@ -18,6 +18,9 @@ int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp);
 bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, int64_t pinned_seq,
                              struct evd_arena *arena);
 
+/** Does a version after `from_seq` up to `to_seq` map any option? */
+bool evd_form_history_has_mappings(struct evd_form_history history, int64_t from_seq, int64_t to_seq);
+
 /** Apply, in order, the mappings of the versions after `from_seq` up to `to_seq`. Returns whether one applied. */
 bool evd_form_history_map(struct evd_form_history history, int64_t from_seq, int64_t to_seq, struct evd_text question,
                           struct evd_answer_value *value, struct evd_arena *arena);

@@ -29,7 +29,7 @@ struct evd_methods_form {
     evd_uuid id;
     struct evd_text name;
     struct evd_methods_team team;
-    int64_t approved, by_reconciler, by_consensus, unfinished;
+    int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
 };
 
 /* The days on which a source's files were imported, as they are printed. */
@@ -62,8 +62,8 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
                            const struct evd_methods_votes *votes, struct evd_arena *scratch);
 
 /** Count one study of the form. `gold` is NULL if it has none; `authors` completed the versions that it rests on. */
-void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold, struct evd_uuids authors,
-                          struct evd_arena *arena);
+void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
+                          enum evd_gold_state state, struct evd_uuids authors, struct evd_arena *arena);
 
 /** Plain text: a paragraph for the sources, one for each step, and one for what else is missing. */
 void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out);

@@ -10,7 +10,7 @@
 struct evd_gold_subject {
     const struct evd_study *study;
     const struct evd_gold_snapshot *snapshot;               /* the one in force at the stamp */
-    const struct evd_annotation_revision *const *revisions; /* all of the snapshot's */
+    const struct evd_annotation_revision *const *revisions; /* all of the snapshot's; NULL: read if needed */
 };
 
 /** The state of each subject, all of one form, at `stamp` (UINT64_MAX: now). Usually two store calls. */
