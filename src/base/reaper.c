@@ -4,6 +4,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdlib.h>
@@ -89,9 +90,11 @@ static void scan(struct evd_reaper *reaper) {
     (void)closedir(stream);
 }
 
-/* The kernel grants a write lease only while no other descriptor is open, such as that of a backup's reader. */
+/* The kernel grants a write lease only while no other descriptor is open, such as that of a backup's reader.
+ * An open during the lease raises a signal. SIGURG is ignored by default, whereas SIGIO would end the process. */
 static bool is_open_elsewhere(int file) {
-    return fcntl(file, F_SETLEASE, F_WRLCK) != 0 || fcntl(file, F_SETLEASE, F_UNLCK) != 0;
+    return fcntl(file, F_SETSIG, SIGURG) != 0 || fcntl(file, F_SETLEASE, F_WRLCK) != 0 ||
+           fcntl(file, F_SETLEASE, F_UNLCK) != 0;
 }
 
 static void shrink(const struct evd_reaper *reaper, int file, off_t size_bytes) {
