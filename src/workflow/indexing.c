@@ -17,6 +17,7 @@ bool evd_indexing_yields(struct evd_call *call) {
         EVD_WANT(call, OPERATION, open[i]->operation, &operations[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
-        if (operations[i] != NULL && call->now_ms - operations[i]->requested_at < EVD_INDEXING_DELAY_MS) return true;
+        if (operations[i] != NULL && call->now_ms - evd_stamp_ms(operations[i]->base.stamp) < EVD_INDEXING_DELAY_MS)
+            return true;
     return false;
 }

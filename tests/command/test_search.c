@@ -7,6 +7,7 @@
 #include "evidenced/domain/search.h"
 #include "evidenced/runtime/job.h"
 
+extern const struct evd_command evd_command_apply_import_batch;
 extern const struct evd_job evd_job_index_studies, evd_job_update_listings;
 
 static struct house house;
@@ -204,7 +205,7 @@ START_TEST(a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study) {
 }
 END_TEST
 
-START_TEST(indexing_takes_one_batch_a_round_during_the_first_minute_of_an_operation) {
+START_TEST(indexing_takes_one_batch_a_round_until_an_operation_has_stood_still_for_a_minute) {
     begin();
     add_numbered(0, 301);
     post(&evd_command_find_duplicates, json_of("{}"));
@@ -214,6 +215,24 @@ START_TEST(indexing_takes_one_batch_a_round_during_the_first_minute_of_an_operat
     run_job(&evd_job_index_studies, EVD_INDEXING_DELAY_MS);
     ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 0);
     ck_assert_uint_gt(run_job(&evd_job_update_listings, 0), 1);
+    end();
+}
+END_TEST
+
+START_TEST(a_long_operation_keeps_its_priority_over_indexing_while_it_takes_steps) {
+    struct imports imports;
+    char *csv = imports_csv(1000, 1500);
+    begin();
+    add_numbered(0, 301);
+    imports_open(&imports, &house);
+    imports_begin(&imports, key++, &(struct import_file){.content = csv});
+    house.clock.wall_ms += 2 * EVD_INDEXING_DELAY_MS;
+    ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
+    ck_assert_uint_eq(run_job(&evd_job_index_studies, 2000), 1);
+    imports_run(&imports);
+    ck_assert_uint_gt(run_job(&evd_job_index_studies, 2000), 1);
+    imports_close(&imports);
+    free(csv);
     end();
 }
 END_TEST
@@ -239,6 +258,7 @@ END_TEST
 EVD_TEST_MAIN("commands: search", the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss,
               only_an_identifier_finds_a_merged_study, words_match_whatever_their_case_accents_and_markup,
               identifiers_come_first_and_corrections_show_at_once,
-              indexing_takes_one_batch_a_round_during_the_first_minute_of_an_operation,
+              indexing_takes_one_batch_a_round_until_an_operation_has_stood_still_for_a_minute,
+              a_long_operation_keeps_its_priority_over_indexing_while_it_takes_steps,
               a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
               pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads)

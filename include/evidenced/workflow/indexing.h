@@ -10,8 +10,8 @@ enum { EVD_INDEXING_DELAY_MS = 60000 };
 
 /**
  * In read: is somebody waiting for an operation of the project? It shares a thread with the jobs, so a job with a
- * backlog then takes one batch a round. An operation has this priority for its first EVD_INDEXING_DELAY_MS only.
- * Fetches.
+ * backlog then takes one batch a round. An operation loses this priority after EVD_INDEXING_DELAY_MS without a
+ * step. Fetches.
  */
 bool evd_indexing_yields(struct evd_call *call);
 
