@@ -206,6 +206,9 @@ struct bench_project {
 
 void bench_furnish(const struct bench_asker *asker, struct bench_project *ret_project);
 
+/** Waits until its studies are in the search index, so that their indexing is no part of a measurement. */
+void bench_await_indexing(const struct bench_asker *asker, const struct bench_project *project);
+
 /** A study nobody has worked on yet. */
 const char *bench_project_study(struct bench_project *project);
 
@@ -384,6 +387,9 @@ void bench_savers_free(struct bench_savers *savers);
 /** Saves run in windows until `is_done`, or for the configured rounds when that is NULL. */
 struct bench_saves bench_savers_run(const struct bench_setting *setting, const struct bench_savers *savers,
                                     const atomic_bool *is_done);
+
+/** Measure the disk rows, on a daemon of their own. */
+void bench_disk(const struct bench_setting *setting);
 
 /** Measure the files rows, on a daemon of their own. */
 void bench_files(const struct bench_setting *setting);

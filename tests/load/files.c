@@ -64,6 +64,7 @@ void bench_files(const struct bench_setting *setting) {
                               .words = random_words(FILE_MIB * EVD_MIB / sizeof(uint64_t))};
     pthread_t thread;
     bench_furnish(&http, &uploads.project);
+    bench_await_indexing(&http, &uploads.project);
     struct bench_saves idle = bench_savers_run(setting, savers, NULL);
     if (pthread_create(&thread, NULL, run_uploads, &uploads) != 0) bench_fail("no thread");
     struct bench_saves busy = bench_savers_run(setting, savers, &uploads.is_done);

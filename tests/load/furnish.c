@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { BATCH = 100, ABSTRACT_BYTES = 1400 };
 
@@ -99,6 +100,17 @@ void bench_furnish(const struct bench_asker *asker, struct bench_project *ret_pr
     add_members(asker, base);
     add_form(asker, base, ret_project);
     add_studies(asker, base, ret_project);
+}
+
+void bench_await_indexing(const struct bench_asker *asker, const struct bench_project *project) {
+    char path[BENCH_PATH_BYTES], *page = NULL;
+    (void)snprintf(path, sizeof path, "/v1/projects/%s/search?q=trial", project->project);
+    do {
+        free(page);
+        (void)sleep(1);
+        asker->ask(asker->self, 0, path, NULL, NULL, &page);
+    } while (strstr(page, "\"indexing\":true") != NULL);
+    free(page);
 }
 
 const char *bench_project_study(struct bench_project *project) {

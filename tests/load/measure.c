@@ -101,6 +101,7 @@ static void measure_alone(struct bench *bench, const char *name, enum bench_verb
     struct sessions sessions;
     struct bench_result results[BENCH_SIDES];
     if (!bench_wants(bench->setting, name)) return;
+    bench_await_indexing(&bench->http, &bench->outer);
     sessions_begin(&sessions, &bench->http, &bench->outer, CLIENTS, one_study,
                    verb == BENCH_SAVE ? BENCH_CHANGED : BENCH_QUESTIONS);
     struct bench_fleet *fleet = bench_fleet_new(
@@ -296,6 +297,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_duplicates(setting);
     bench_streams(setting);
     bench_import_scale(setting);
+    bench_disk(setting);
     bench_files(setting);
     bench_long_reads(setting);
     bench_export_scale(setting);

@@ -18,6 +18,7 @@ struct bench_savers *bench_savers_new(const struct bench_setting *setting, const
     for (size_t i = 0; i < BENCH_SAVERS; i++)
         savers->studies[i] = bench_project_study(&savers->project);
     savers->authors = bench_authors_new(&http, &savers->project, savers->studies, BENCH_SAVERS, BENCH_CHANGED);
+    bench_await_indexing(&http, &savers->project);
     savers->fleet =
         bench_fleet_new(savers->process, BENCH_SAVERS,
                         bench_writers(&savers->project, savers->authors, savers->studies, BENCH_SAVERS, BENCH_SAVE));
