@@ -20,11 +20,14 @@ evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256) {
 
 _Static_assert(EVD_LIMIT_FILE_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES <= UINT16_MAX, "a chunk's number fits its id");
 
-/* Consecutive keys: with scattered ones, every compaction would rewrite the chunks of all other files. */
-evd_uuid evd_file_chunk_id(evd_uuid content, int64_t number) {
-    content.bytes[14] = (uint8_t)((uint64_t)number >> 8U);
-    content.bytes[15] = (uint8_t)number;
-    return content;
+/* Keys ascend in the order of writing, so a compaction moves tables of chunks instead of merging them. */
+evd_uuid evd_file_chunk_id(const struct evd_file_content *content, int64_t number) {
+    evd_uuid id = content->base.id;
+    for (unsigned byte = 0; byte < 6; byte++)
+        id.bytes[byte] = (uint8_t)((uint64_t)content->begun_at >> (40 - 8 * byte));
+    id.bytes[14] = (uint8_t)((uint64_t)number >> 8U);
+    id.bytes[15] = (uint8_t)number;
+    return id;
 }
 
 evd_uuid evd_study_file_id(evd_uuid study, evd_uuid content) {

@@ -44,7 +44,8 @@ const struct evd_catalogue *evd_catalogue_stored(void) {
     static const struct evd_catalogue catalogue = {.collection_names = collection_names,
                                                    .collection_count = sizeof collection_names / sizeof(char *),
                                                    .indexes = indexes,
-                                                   .index_count = EVD_INDEX_COUNT};
+                                                   .index_count = EVD_INDEX_COUNT,
+                                                   .chunks = EVD_IN_FILE_CHUNK};
     return &catalogue;
 }
 

@@ -10,7 +10,7 @@ struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file
     const struct evd_file_chunk *chunks[PIECE_CHUNKS];
     int64_t number = first / content->chunk_bytes, start = number * content->chunk_bytes, count = 0;
     for (; count < PIECE_CHUNKS && start + count * content->chunk_bytes < end; count++)
-        EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(content->base.id, number + count), &chunks[count]);
+        EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(content, number + count), &chunks[count]);
     evd_reader_fetch(call);
     char *bytes = evd_arena_alloc(evd_call_arena(call), (size_t)(count * content->chunk_bytes));
     for (int64_t i = 0; i < count; i++) {

@@ -73,10 +73,16 @@ static void sweep(int runs) {
 }
 
 static unsigned stored_chunks(void) {
-    unsigned count = 0;
-    for (int64_t i = 0; i < CHUNKS; i++)
-        count += BEHIND_READ(&house, file_chunk, evd_file_chunk_id(content, i), &arena) != NULL;
-    return count;
+    const struct evd_index all = {.on = EVD_IN_FILE_CHUNK};
+    const struct evd_range range = {.index = &all, .project = house.project, .limit = 2 * CHUNKS};
+    struct evd_key found[2 * CHUNKS];
+    struct evd_image images[2 * CHUNKS];
+    struct evd_txn *txn;
+    size_t count = 0;
+    ck_assert_int_eq(evd_txn_open(house.store, EVD_READ_SNAPSHOT, INT64_MAX, &arena, &txn).status, EVD_STORE_OK);
+    ck_assert_int_eq(evd_txn_scan(txn, &range, found, images, &count).status, EVD_STORE_OK);
+    evd_txn_close(txn);
+    return (unsigned)count;
 }
 
 static void expect_download(evd_uuid study, enum evd_outcome_code code) {
@@ -159,7 +165,8 @@ START_TEST(verify_finds_changed_bytes_wrong_counts_and_lost_records) {
     study->report_count++;
     BEHIND_REPLACE(&house, study, study);
     expect_finding("study");
-    struct evd_file_chunk *chunk = BEHIND_READ(&house, file_chunk, evd_file_chunk_id(content, 9), &arena);
+    evd_uuid tenth = evd_file_chunk_id(BEHIND_READ(&house, file_content, content, &arena), 9);
+    struct evd_file_chunk *chunk = BEHIND_READ(&house, file_chunk, tenth, &arena);
     chunk->bytes.bytes = bytes;
     BEHIND_REPLACE(&house, file_chunk, chunk);
     expect_finding("fileContent");

@@ -40,15 +40,15 @@ END_TEST
 struct raw {
     rocksdb_options_t *options;
     rocksdb_t *database;
-    rocksdb_column_family_handle_t *families[3];
+    rocksdb_column_family_handle_t *families[4];
     int count;
 };
 
-static const char *const raw_names[] = {"default", "records", "index"};
+static const char *const raw_names[] = {"default", "records", "index", "chunks"};
 
 static struct raw raw_open(int count) {
     struct raw raw = {.options = rocksdb_options_create(), .count = count};
-    const rocksdb_options_t *options[] = {raw.options, raw.options, raw.options};
+    const rocksdb_options_t *options[] = {raw.options, raw.options, raw.options, raw.options};
     char *said = NULL;
     rocksdb_options_set_create_if_missing(raw.options, 1);
     rocksdb_options_set_create_missing_column_families(raw.options, 1);
@@ -87,12 +87,12 @@ START_TEST(a_newer_or_unreadable_format_is_refused_and_left_alone) {
     ck_assert_int_eq(WRITE(inserting(thing_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
     evd_store_close(store);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct raw raw = raw_open(3);
+        struct raw raw = raw_open(4);
         raw_put(&raw, 0, "format", 6, rows[i].format, strlen(rows[i].format));
         raw_close(&raw);
         refused_with(directory, rows[i].words);
     }
-    struct raw raw = raw_open(3);
+    struct raw raw = raw_open(4);
     raw_put(&raw, 0, "format", 6, "2", 1);
     raw_close(&raw);
     open_here();
@@ -116,15 +116,17 @@ START_TEST(another_programs_database_is_refused_and_gets_no_families) {
     ck_assert_uint_eq(count, 1);
     rocksdb_list_column_families_destroy(names, count);
     rocksdb_options_destroy(options);
-    raw = raw_open(3); /* our families, but not our key */
-    raw_close(&raw);
-    refused_with(directory, "not an evidenced store");
+    for (int families = 3; families <= 4; families++) {
+        raw = raw_open(families); /* our families, but not our key */
+        raw_close(&raw);
+        refused_with(directory, "not an evidenced store");
+    }
     evd_arena_done(&arena);
 }
 END_TEST
 
 START_TEST(a_first_start_that_was_interrupted_is_taken_up) {
-    for (int families = 1; families <= 3; families++) {
+    for (int families = 1; families <= 4; families++) {
         prepare();
         struct raw raw = raw_open(families);
         raw_close(&raw);
@@ -201,7 +203,7 @@ START_TEST(stored_bytes_that_are_no_document_are_corrupt_and_named) {
     open_here();
     ck_assert_int_eq(WRITE(inserting(thing_key(99), IMAGE(.rank = 1))), EVD_STORE_OK);
     evd_store_close(store);
-    struct raw raw = raw_open(3);
+    struct raw raw = raw_open(4);
     for (unsigned i = 0; i < 5; i++)
         raw_put(&raw, 1, key, raw_key(thing_key(i), key), rows[i].bytes, rows[i].size_bytes);
     raw_close(&raw);
@@ -224,7 +226,7 @@ START_TEST(an_index_entry_without_its_document_is_corrupt_and_named) {
     for (unsigned i = 1; i <= 3; i++)
         ck_assert_int_eq(WRITE(inserting(thing_key(i), IMAGE(.rank = i))), EVD_STORE_OK);
     evd_store_close(store);
-    struct raw raw = raw_open(3);
+    struct raw raw = raw_open(4);
     raw_put(&raw, 1, bytes, raw_key(missing, bytes), NULL, 0);
     raw_close(&raw);
     open_here();

@@ -217,6 +217,42 @@ START_TEST(damage_in_a_log_whose_records_were_written_out_costs_none) {
 }
 END_TEST
 
+static struct evd_key chunk_key(unsigned number) {
+    struct evd_key key = thing_key(number);
+    key.in = catalogue.chunks;
+    return key;
+}
+
+/* Three chunks: before the damage, behind it, and in a later log. */
+START_TEST(a_restore_keeps_every_chunk_that_can_be_read) {
+    for (enum evd_family family = EVD_FAMILY_RECORDS; family < EVD_FAMILY_COUNT; family++) {
+        char restored[PATH_BYTES];
+        prepare();
+        open_here();
+        find_log();
+        ck_assert_int_eq(WRITE(inserting(chunk_key(0), IMAGE(.rank = 1))), EVD_STORE_OK);
+        off_t damage = size_of_log() + 100;
+        insert_things(0, OLDER);
+        ck_assert_int_eq(WRITE(inserting(chunk_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
+        write_out(family);
+        ck_assert_int_eq(WRITE(inserting(chunk_key(2), IMAGE(.rank = 1))), EVD_STORE_OK);
+        close_without_flush();
+        turn_bit(log_path, damage);
+        (void)snprintf(restored, sizeof restored, "%s.restored", directory);
+        const struct evd_embedded_options options = {
+            .directory = restored, .catalogue = &catalogue, .clock = evd_clock_system(), .free_bytes_floor = 1};
+        ck_assert_msg(evd_embedded_restore(&options, directory, sentence), "%s", sentence);
+        store = open_at(restored);
+        ck_assert_msg(store != NULL, "%s", sentence);
+        ck_assert_uint_gt(latest(chunk_key(0)).size_bytes, 0);
+        ck_assert_int_eq(latest(chunk_key(1)).size_bytes > 0, family == EVD_FAMILY_CHUNKS);
+        ck_assert_int_eq(latest(chunk_key(2)).size_bytes > 0, family != EVD_FAMILY_INDEX);
+        ck_assert_uint_eq(records_there(), family == EVD_FAMILY_RECORDS ? OLDER : 0);
+        suite_close();
+    }
+}
+END_TEST
+
 /* Crashes in a row, each in the first commit after a start: their torn logs may stay beside newer ones. */
 START_TEST(torn_logs_of_earlier_crashes_keep_nobody_from_opening) {
     enum { CRASHES = 4, LARGE_BYTES = 100000 };
@@ -298,7 +334,8 @@ START_TEST(a_truncated_log_with_later_commits_is_refused) {
 END_TEST
 
 EVD_TEST_MAIN("store: a damaged log", a_clean_close_leaves_no_commit_only_in_the_log,
-              a_kill_during_recovery_from_a_full_disk_loses_nothing, a_truncated_log_with_later_commits_is_refused,
+              a_restore_keeps_every_chunk_that_can_be_read, a_kill_during_recovery_from_a_full_disk_loses_nothing,
+              a_truncated_log_with_later_commits_is_refused,
               damage_with_commits_behind_it_is_refused_with_the_place_and_what_to_do,
               a_last_commit_that_is_bad_is_what_a_crash_leaves,
               a_log_that_ends_in_the_middle_of_a_commit_is_what_a_crash_leaves,

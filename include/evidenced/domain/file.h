@@ -11,7 +11,7 @@
 
 /** `sha256` is in lower-case hexadecimal. */
 evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256);
-evd_uuid evd_file_chunk_id(evd_uuid content, int64_t number);
+evd_uuid evd_file_chunk_id(const struct evd_file_content *content, int64_t number);
 evd_uuid evd_study_file_id(evd_uuid study, evd_uuid content);
 
 /** The number of chunks when all are stored. */

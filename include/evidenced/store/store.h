@@ -82,6 +82,7 @@ struct evd_catalogue {
     size_t collection_count;
     const struct evd_index *indexes;
     size_t index_count;
+    evd_collection chunks; /* of large records without indexes, which a store may keep apart; 0: none */
 };
 
 /*

@@ -81,7 +81,7 @@ static void sweep_read(struct evd_call *call) {
     if (count == 0 || due[0]->sweep_at > call->now_ms || due[0]->file_count > 0) return;
     state->content = due[0];
     for (; state->count < SWEEP_CHUNKS && state->count < due[0]->chunk_count; state->count++)
-        EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(due[0]->base.id, due[0]->chunk_count - 1 - state->count),
+        EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(due[0], due[0]->chunk_count - 1 - state->count),
                  &state->chunks[state->count]);
 }
 

@@ -113,11 +113,12 @@ static void store_chunk(struct evd_call *call, const struct part *part, const st
     struct evd_file_content content = {.base.id = file->content,
                                        .sha256 = file->sha256,
                                        .size_bytes = file->size_bytes,
-                                       .chunk_bytes = EVD_LIMIT_FILE_CHUNK_BYTES};
+                                       .chunk_bytes = EVD_LIMIT_FILE_CHUNK_BYTES,
+                                       .begun_at = call->now_ms};
     if (part->content != NULL) content = *part->content;
     int64_t number = content.chunk_count++;
     struct evd_file_chunk chunk = {
-        .base.id = evd_file_chunk_id(file->content, number),
+        .base.id = evd_file_chunk_id(&content, number),
         .bytes = {call->body.bytes + number * content.chunk_bytes, evd_file_chunk_bytes(&content, number)}};
     content.sweep_at = call->now_ms + ABANDONED_MS;
     EVD_INSERT_RECORD(call, file_chunk, &chunk);

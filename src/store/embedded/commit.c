@@ -20,25 +20,23 @@ struct staging {
     const struct evd_write *witness; /* the write that will tell the commit's fate, see `prefers` */
 };
 
-static rocksdb_column_family_handle_t *family_of(const struct staging *staging, enum evd_family family) {
-    return staging->session->store->database.families[family];
+static rocksdb_column_family_handle_t *index_of(const struct staging *staging) {
+    return staging->session->store->database.families[EVD_FAMILY_INDEX];
 }
 
 static void entry_drop(void *self, const uint8_t *key, size_t size_bytes) {
     struct staging *staging = self;
-    rocksdb_writebatch_singledelete_cf(staging->batch, family_of(staging, EVD_FAMILY_INDEX), (const char *)key,
-                                       size_bytes);
+    rocksdb_writebatch_singledelete_cf(staging->batch, index_of(staging), (const char *)key, size_bytes);
 }
 
 static void entry_add(void *self, const uint8_t *key, size_t size_bytes) {
     struct staging *staging = self;
-    rocksdb_writebatch_put_cf(staging->batch, family_of(staging, EVD_FAMILY_INDEX), (const char *)key, size_bytes, "",
-                              0);
+    rocksdb_writebatch_put_cf(staging->batch, index_of(staging), (const char *)key, size_bytes, "", 0);
 }
 
 static void record_stage(const struct staging *staging, const struct evd_write *write) {
     uint8_t key[EVD_RECORD_KEY_BYTES];
-    rocksdb_column_family_handle_t *records = family_of(staging, EVD_FAMILY_RECORDS);
+    rocksdb_column_family_handle_t *records = evd_family_of(staging->session->store, write->key.in);
     evd_record_key_encode(&write->key, key);
     if (write->kind == EVD_DELETE)
         rocksdb_writebatch_delete_cf(staging->batch, records, (const char *)key, sizeof key);
@@ -141,7 +139,7 @@ static uint64_t size_of(const struct evd_write *writes, size_t count) {
 }
 
 static void pending_fill(struct evd_pending *pending, const struct evd_write *witness) {
-    *pending = (struct evd_pending){.references = 1, .fate = EVD_FATE_PENDING};
+    *pending = (struct evd_pending){.references = 1, .fate = EVD_FATE_PENDING, .witness_in = witness->key.in};
     evd_record_key_encode(&witness->key, pending->witness);
     pending->witness_is_absent = witness->kind == EVD_DELETE;
     if (witness->kind != EVD_DELETE)

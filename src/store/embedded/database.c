@@ -29,7 +29,7 @@ enum {
     MOST_FAMILIES = 16,
 };
 
-static const char *const family_names[EVD_FAMILY_COUNT] = {"default", "records", "index"};
+static const char *const family_names[EVD_FAMILY_COUNT] = {"default", "records", "index", "chunks"};
 static const char format_key[] = "format";
 
 /* Index entries live best in small buffers: a queue leaves the remains of what was
@@ -60,12 +60,12 @@ static rocksdb_block_based_table_options_t *table_new(rocksdb_cache_t *cache) {
     return table;
 }
 
-/* A sync of the log waits for whatever the disk is doing, so flushes and compactions write in short bursts.
- * No rate limiter: that of RocksDB 7.8 can leave a compaction waiting for ever, and the store then never closes. */
+/* A sync of the log waits for whatever the disk is doing, so flushes and compactions write in short bursts, each after
+ * the one before has reached the disk. No rate limiter: that of RocksDB 7.8 can leave a compaction waiting for ever. */
 static void limit_background_writes(rocksdb_options_t *options) {
     char *error = NULL;
-    /* Closing a log frees what was allocated ahead, all at once. The C API has no setter for this. */
-    rocksdb_get_options_from_string(options, "allow_fallocate=false", options, &error);
+    /* Closing a log frees what was allocated ahead, all at once. The C API has no setters for these two. */
+    rocksdb_get_options_from_string(options, "allow_fallocate=false;strict_bytes_per_sync=true", options, &error);
     assert(error == NULL);
     rocksdb_options_set_writable_file_max_buffer_size(options, BURST_BYTES);
     rocksdb_options_set_bytes_per_sync(options, BURST_BYTES);
@@ -95,12 +95,15 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     rocksdb_options_set_allow_concurrent_memtable_write(options->all, 0);    /* which it does not support */
     rocksdb_options_set_enable_write_thread_adaptive_yield(options->all, 0); /* a sync outlasts any spin */
     options->index = options_new(index_buffer_bytes, options->table);
+    options->chunks = options_new(buffer_bytes, options->records_table);
+    rocksdb_options_set_compression(options->chunks, rocksdb_no_compression); /* PDFs are compressed already */
     options->write = rocksdb_writeoptions_create();
     rocksdb_writeoptions_set_sync(options->write, 1);
 }
 
 void evd_database_options_done(struct evd_database_options *options) {
     rocksdb_writeoptions_destroy(options->write);
+    rocksdb_options_destroy(options->chunks);
     rocksdb_options_destroy(options->index);
     rocksdb_options_destroy(options->records);
     rocksdb_options_destroy(options->all);
@@ -113,6 +116,11 @@ rocksdb_readoptions_t *evd_read_options_new(void) {
     rocksdb_readoptions_t *options = rocksdb_readoptions_create();
     rocksdb_readoptions_set_total_order_seek(options, 1);
     return options;
+}
+
+rocksdb_column_family_handle_t *evd_family_of(const struct evd_embedded *store, evd_collection in) {
+    bool is_chunk = in != 0 && in == store->base.catalogue->chunks;
+    return store->database.families[is_chunk ? EVD_FAMILY_CHUNKS : EVD_FAMILY_RECORDS];
 }
 
 rocksdb_iterator_t *evd_records_iterator(const struct evd_session *session) {
@@ -231,12 +239,22 @@ static enum format format_check(rocksdb_t *base, rocksdb_column_family_handle_t 
     return FORMAT_REFUSED;
 }
 
+/* Before format 4 there was no family of chunks. */
 static bool are_our_families(char *const *names, size_t count) {
     size_t known = 0;
     for (size_t i = 0; i < count; i++)
-        for (int family = 0; family < EVD_FAMILY_COUNT; family++)
+        for (size_t family = 0; family < count && family < EVD_FAMILY_COUNT; family++)
             known += strcmp(names[i], family_names[family]) == 0;
-    return count == EVD_FAMILY_COUNT && known == EVD_FAMILY_COUNT;
+    return count >= EVD_FAMILY_CHUNKS && known == count;
+}
+
+static bool has_chunks(const struct evd_database_options *options, const char *directory) {
+    char *said = NULL;
+    size_t count = 0;
+    char **names = rocksdb_list_column_families(options->all, directory, &count, &said);
+    rocksdb_list_column_families_destroy(names, count);
+    rocksdb_free(said); /* opening reports it, unless the store is new */
+    return count > EVD_FAMILY_CHUNKS;
 }
 
 /* The families of these names alone. */
@@ -303,7 +321,8 @@ bool evd_database_flush(struct evd_database *database, char ret_error[EVD_EMBEDD
     char *said = NULL;
     rocksdb_flushoptions_set_wait(options, 1);
     for (int family = 0; family < EVD_FAMILY_COUNT && said == NULL; family++)
-        rocksdb_flush_cf(database->base, options, database->families[family], &said);
+        if (database->families[family] != NULL)
+            rocksdb_flush_cf(database->base, options, database->families[family], &said);
     rocksdb_flushoptions_destroy(options);
     if (said == NULL) return true;
     (void)EVD_REFUSE(ret_error, "The store cannot flush to disk: %s.", said);
@@ -314,11 +333,13 @@ bool evd_database_flush(struct evd_database *database, char ret_error[EVD_EMBEDD
 /* Returns RocksDB's error message, or NULL. */
 static char *open_in_mode(struct evd_database *database, const struct evd_database_options *options,
                           const char *directory, int recovery_mode) {
-    const rocksdb_options_t *family_options[EVD_FAMILY_COUNT] = {options->all, options->records, options->index};
+    const rocksdb_options_t *family_options[EVD_FAMILY_COUNT] = {options->all, options->records, options->index,
+                                                                 options->chunks};
+    int count = has_chunks(options, directory) ? EVD_FAMILY_COUNT : EVD_FAMILY_CHUNKS;
     char *message = NULL;
     rocksdb_options_set_wal_recovery_mode(options->all, recovery_mode);
-    database->base = rocksdb_open_column_families(options->all, directory, EVD_FAMILY_COUNT, family_names,
-                                                  family_options, database->families, &message);
+    database->base = rocksdb_open_column_families(options->all, directory, count, family_names, family_options,
+                                                  database->families, &message);
     rocksdb_options_set_wal_recovery_mode(options->all, rocksdb_point_in_time_recovery);
     return message;
 }
@@ -340,6 +361,18 @@ static char *open_and_recover(struct evd_database *database, const struct evd_da
     return message;
 }
 
+/* After the format is written, so that an older release says why it refuses the store. */
+static bool add_chunks(struct evd_database *database, const struct evd_database_options *options, const char *directory,
+                       char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    char *said = NULL;
+    if (database->families[EVD_FAMILY_CHUNKS] != NULL) return true;
+    rocksdb_column_family_handle_t *chunks =
+        rocksdb_create_column_family(database->base, options->chunks, family_names[EVD_FAMILY_CHUNKS], &said);
+    if (said != NULL) return refuse_by_rocksdb(ret_error, directory, said);
+    database->families[EVD_FAMILY_CHUNKS] = chunks;
+    return true;
+}
+
 bool evd_database_open(struct evd_database *database, const struct evd_database_options *options, const char *directory,
                        bool may_create, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     bool exists = false;
@@ -349,7 +382,7 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
     struct evd_database opened = {0};
     char *said = open_and_recover(&opened, options, directory);
     if (said != NULL) return refuse_by_rocksdb(ret_error, directory, said);
-    switch (format_check(opened.base, opened.families, EVD_FAMILY_COUNT, directory, ret_error)) {
+    switch (format_check(opened.base, opened.families, EVD_FAMILY_CHUNKS, directory, ret_error)) {
     case FORMAT_OURS: break;
     case FORMAT_OLDER:
         if (format_write(&opened, options, directory, ret_error)) break;
@@ -365,17 +398,24 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
         return false;
     case FORMAT_REFUSED: evd_database_close(&opened); return false;
     }
+    if (!add_chunks(&opened, options, directory, ret_error)) {
+        evd_database_close(&opened);
+        return false;
+    }
     *database = opened;
     return true;
 }
 
-bool evd_database_open_records(struct evd_database *database, const struct evd_database_options *options,
-                               const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    enum { FAMILIES = EVD_FAMILY_RECORDS + 1 };
-    struct evd_database opened = {0};
-    opened.base = open_read_only(options, directory, family_names, FAMILIES, opened.families, ret_error);
+bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
+                              const char *directory, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    const char *names[] = {family_names[EVD_FAMILY_META], family_names[family]};
+    rocksdb_column_family_handle_t *handles[2] = {NULL, NULL};
+    size_t count = family != EVD_FAMILY_CHUNKS || has_chunks(options, directory) ? 2 : 1;
+    struct evd_database opened = {.base = open_read_only(options, directory, names, count, handles, ret_error)};
     if (opened.base == NULL) return false;
-    enum format format = format_check(opened.base, opened.families, FAMILIES, directory, ret_error);
+    opened.families[EVD_FAMILY_META] = handles[0];
+    opened.families[family] = handles[1];
+    enum format format = format_check(opened.base, handles, count, directory, ret_error);
     if (format == FORMAT_OURS || format == FORMAT_OLDER) {
         *database = opened;
         return true;

@@ -117,6 +117,7 @@ static void catalogue_check(const struct evd_catalogue *catalogue) {
         const struct evd_index *index = &catalogue->indexes[i];
         assert(index->number < UINT8_MAX && index->path_count >= 1 && index->path_count <= EVD_STORE_INDEX_PATHS);
         assert(index->on < catalogue->collection_count && catalogue->collection_names[index->on] != NULL);
+        assert(index->on != catalogue->chunks);
         for (size_t other = 0; other < i; other++)
             assert(catalogue->indexes[other].number != index->number);
     }

@@ -82,11 +82,11 @@ void evd_entries_difference(const struct evd_entries *before, const struct evd_e
 /** A sentence into ret_error, as printf does; cut when it is too long. Always false, to be returned. */
 #define EVD_REFUSE(ret_error, ...) ((void)snprintf((ret_error), EVD_EMBEDDED_ERROR_BYTES, __VA_ARGS__), false)
 
-/* RocksDB's handles. */
-enum evd_family { EVD_FAMILY_META, EVD_FAMILY_RECORDS, EVD_FAMILY_INDEX, EVD_FAMILY_COUNT };
+/* RocksDB's handles. Chunks have a family of their own: among other records, every compaction would rewrite them. */
+enum evd_family { EVD_FAMILY_META, EVD_FAMILY_RECORDS, EVD_FAMILY_INDEX, EVD_FAMILY_CHUNKS, EVD_FAMILY_COUNT };
 
 struct evd_database_options {
-    rocksdb_options_t *all, *records, *index; /* all: of the database, and of the family `default` */
+    rocksdb_options_t *all, *records, *index, *chunks; /* all: of the database, and of the family `default` */
     rocksdb_block_based_table_options_t *table, *records_table;
     rocksdb_cache_t *cache;
     rocksdb_writeoptions_t *write; /* synced */
@@ -107,9 +107,10 @@ rocksdb_readoptions_t *evd_read_options_new(void);
 /** Open, or with may_create make, the database. False: nothing is open and ret_error says why, for an operator. */
 bool evd_database_open(struct evd_database *database, const struct evd_database_options *options, const char *directory,
                        bool may_create, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
-/** Open the records of a damaged one to be read, without the index; changes nothing. False as for open. */
-bool evd_database_open_records(struct evd_database *database, const struct evd_database_options *options,
-                               const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+/** Open one family of a damaged one to be read; changes nothing. Its handle is NULL if the store is older than the
+ * family. False as for open. */
+bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
+                              const char *directory, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 /** Everything in memory into synced files, and wait for it. */
 bool evd_database_flush(struct evd_database *database, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 /** Have RocksDB delete every log it has recovered, before the first commit: opens the database again. It keeps one that
@@ -145,6 +146,7 @@ struct evd_pending {
     unsigned references;
     enum evd_fate fate;
     uint8_t witness[EVD_RECORD_KEY_BYTES];
+    evd_collection witness_in;
     bool witness_is_absent; /* the write was a deletion */
     struct evd_sha256 witness_digest;
 };
@@ -243,6 +245,9 @@ struct evd_embedded {
     _Atomic int64_t next_flush_ms;             /* the earliest time of the next removal of tombstones */
     char complaint[EVD_STORE_COMPLAINT_BYTES]; /* why it cannot be opened again; of the gate's mutex */
 };
+
+/** The family that holds a collection's records. Call inside the gate. */
+rocksdb_column_family_handle_t *evd_family_of(const struct evd_embedded *store, evd_collection in);
 
 void *evd_recovery_run(void *embedded);
 

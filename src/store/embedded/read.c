@@ -140,12 +140,14 @@ static struct evd_store_result keys_find(struct evd_session *session, const stru
     struct bounds bounds;
     size_t found = 0;
     rocksdb_readoptions_t *options = session->read_options;
-    enum evd_family family = range->index->path_count > 0 ? EVD_FAMILY_INDEX : EVD_FAMILY_RECORDS;
+    const struct evd_database *database = &session->store->database;
+    bool is_indexed = range->index->path_count > 0;
+    rocksdb_column_family_handle_t *family =
+        is_indexed ? database->families[EVD_FAMILY_INDEX] : evd_family_of(session->store, range->index->on);
     bounds_init(&bounds, range);
     rocksdb_readoptions_set_iterate_lower_bound(options, (const char *)bounds.prefix, bounds.prefix_bytes);
     rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)bounds.end, bounds.prefix_bytes);
-    rocksdb_iterator_t *iterator =
-        rocksdb_create_iterator_cf(session->store->database.base, options, session->store->database.families[family]);
+    rocksdb_iterator_t *iterator = rocksdb_create_iterator_cf(database->base, options, family);
     struct evd_tombstones skipped_before = evd_tombstones_skipped();
     seek(iterator, &bounds, range);
     while (found < range->limit && next_key(iterator, &bounds, range, &ret_keys[found]))
@@ -155,8 +157,7 @@ static struct evd_store_result keys_find(struct evd_session *session, const stru
     rocksdb_iter_destroy(iterator);
     rocksdb_readoptions_set_iterate_lower_bound(options, NULL, 0);
     rocksdb_readoptions_set_iterate_upper_bound(options, NULL, 0);
-    evd_tombstones_account(session->store, skipped_before, family == EVD_FAMILY_INDEX ? bounds.prefix : NULL,
-                           bounds.prefix_bytes);
+    evd_tombstones_account(session->store, skipped_before, is_indexed ? bounds.prefix : NULL, bounds.prefix_bytes);
     *ret_found = found;
     return result;
 }

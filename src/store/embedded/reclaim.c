@@ -69,12 +69,13 @@ static bool await_garbage(struct evd_reclaim *reclaim) {
     return is_open;
 }
 
-static bool should_compact(struct evd_embedded *store, const char *first, const char *last, uint64_t garbage_bytes) {
+static bool should_compact(struct evd_embedded *store, rocksdb_column_family_handle_t *family, const char *first,
+                           const char *last, uint64_t garbage_bytes) {
     const size_t key_bytes = EVD_RECORD_KEY_BYTES;
     uint64_t range_bytes = 0;
     char *error = NULL;
-    rocksdb_approximate_sizes_cf(store->database.base, store->database.families[EVD_FAMILY_RECORDS], 1, &first,
-                                 &key_bytes, &last, &key_bytes, &range_bytes, &error);
+    rocksdb_approximate_sizes_cf(store->database.base, family, 1, &first, &key_bytes, &last, &key_bytes, &range_bytes,
+                                 &error);
     bool is_worth_it = error == NULL && range_bytes / REWRITTEN_PER_FREED <= garbage_bytes;
     rocksdb_free(error);
     uint64_t live_bytes = range_bytes > garbage_bytes ? range_bytes - garbage_bytes : 0;
@@ -82,12 +83,11 @@ static bool should_compact(struct evd_embedded *store, const char *first, const 
     return is_worth_it && evd_space_look(&store->space) >= store->space.floor_bytes + needed_bytes;
 }
 
-static void compact_range(struct evd_embedded *store, enum evd_family family, const char *first, const char *last,
-                          size_t key_bytes) {
+static void compact_range(struct evd_embedded *store, rocksdb_column_family_handle_t *family, const char *first,
+                          const char *last, size_t key_bytes) {
     rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
     rocksdb_compactoptions_set_exclusive_manual_compaction(options, 0);
-    rocksdb_compact_range_cf_opt(store->database.base, store->database.families[family], options, first, key_bytes,
-                                 last, key_bytes);
+    rocksdb_compact_range_cf_opt(store->database.base, family, options, first, key_bytes, last, key_bytes);
     rocksdb_compactoptions_destroy(options);
 }
 
@@ -98,10 +98,11 @@ static bool compact(struct evd_embedded *store, const struct evd_garbage *range)
     evd_record_key_encode(&key, (uint8_t *)first);
     memset(key.id.bytes, UINT8_MAX, sizeof key.id.bytes);
     evd_record_key_encode(&key, (uint8_t *)last);
-    if (!should_compact(store, first, last, range->size_bytes)) return false;
+    rocksdb_column_family_handle_t *family = evd_family_of(store, range->in);
+    if (!should_compact(store, family, first, last, range->size_bytes)) return false;
     /* The write-ahead log holds the bytes until every family is flushed. The next commit reports a failing disk. */
     if (!evd_database_flush(&store->database, ignored)) return false;
-    compact_range(store, EVD_FAMILY_RECORDS, first, last, sizeof first);
+    compact_range(store, family, first, last, sizeof first);
     return true;
 }
 
@@ -129,7 +130,7 @@ static void reclaim_index_range(struct evd_embedded *store) {
     if (key_bytes == 0 || !evd_space_admits(&store->space, 0) || !evd_gate_enter(&store->gate, INT64_MAX)) return;
     memcpy(end, first, key_bytes);
     evd_key_successor(end, key_bytes);
-    compact_range(store, EVD_FAMILY_INDEX, (const char *)first, (const char *)end, key_bytes);
+    compact_range(store, store->database.families[EVD_FAMILY_INDEX], (const char *)first, (const char *)end, key_bytes);
     evd_gate_leave(&store->gate);
 }
 

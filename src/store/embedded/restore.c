@@ -3,7 +3,8 @@
  *
  * RocksDB opens a copy whose log is damaged up to there. But it writes out each family by itself, and refuses when one
  * of them was written out past the damage: then the families would not be of one moment. The records are one family and
- * all else is made of them. So they are read alone, as they were at some moment, and written into a new store.
+ * the index is made of them. So they are read alone, as they were at some moment, and written into a new store, with
+ * every chunk that can be read. Verification names a file whose chunks were lost.
  *
  * (With atomic_flush all families would be written out together. But once a compaction has met a full disk, RocksDB 7.8
  * fails at the next such writing out, and may hang when it is closed.)
@@ -73,18 +74,12 @@ static bool delete_oldest_log(const char *directory) {
     return deleted;
 }
 
-/* When the records were written out past the damage, they need neither the damaged log nor those before it. */
-static bool open_records(struct evd_database *database, const struct evd_database_options *options,
-                         const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    while (!evd_database_open_records(database, options, directory, ret_error))
-        if (strstr(ret_error, "ahead of WALs in CF records") == NULL || !delete_oldest_log(directory)) return false;
-    return true;
-}
-
 struct rewriting {
     struct evd_database_options options;
-    struct evd_database from, to;
+    const char *from;
+    struct evd_database to;
     rocksdb_writebatch_t *batch;
+    bool has_deleted_log;
 };
 
 static bool write_batch(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
@@ -97,7 +92,7 @@ static bool write_batch(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED
     return false;
 }
 
-static bool add_record(struct rewriting *rewriting, const rocksdb_iterator_t *at) {
+static bool add_record(struct rewriting *rewriting, enum evd_family family, const rocksdb_iterator_t *at) {
     size_t key_bytes = 0, value_bytes = 0;
     const char *key = rocksdb_iter_key(at, &key_bytes), *value = rocksdb_iter_value(at, &value_bytes);
     struct evd_key named;
@@ -105,16 +100,16 @@ static bool add_record(struct rewriting *rewriting, const rocksdb_iterator_t *at
     if (!evd_record_key_decode((const uint8_t *)key, key_bytes, &named) ||
         !evd_document_image((const uint8_t *)value, value_bytes, &image))
         return false;
-    rocksdb_writebatch_put_cf(rewriting->batch, rewriting->to.families[EVD_FAMILY_RECORDS], key, key_bytes, value,
-                              value_bytes);
+    rocksdb_writebatch_put_cf(rewriting->batch, rewriting->to.families[family], key, key_bytes, value, value_bytes);
     return true;
 }
 
-static bool add_records(struct rewriting *rewriting, rocksdb_iterator_t *at, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+static bool add_records(struct rewriting *rewriting, enum evd_family family, rocksdb_iterator_t *at,
+                        char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     char *said = NULL;
     for (rocksdb_iter_seek_to_first(at); rocksdb_iter_valid(at); rocksdb_iter_next(at)) {
         size_t size_bytes = 0;
-        if (!add_record(rewriting, at)) return EVD_REFUSE(ret_error, "A record is corrupt.");
+        if (!add_record(rewriting, family, at)) return EVD_REFUSE(ret_error, "A record is corrupt.");
         (void)rocksdb_writebatch_data(rewriting->batch, &size_bytes);
         if (size_bytes >= batch_bytes && !write_batch(rewriting, ret_error)) return false;
     }
@@ -125,22 +120,49 @@ static bool add_records(struct rewriting *rewriting, rocksdb_iterator_t *at, cha
     return false;
 }
 
-static bool rewrite(const char *from, const char *to, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    struct rewriting rewriting = {.batch = rocksdb_writebatch_create()};
-    rocksdb_readoptions_t *options = evd_read_options_new();
-    evd_database_options_init(&rewriting.options, write_buffer_bytes, block_cache_bytes);
-    bool written = open_records(&rewriting.from, &rewriting.options, from, ret_error) && mkdir(to, 0700) == 0 &&
-                   evd_database_open(&rewriting.to, &rewriting.options, to, true, ret_error);
-    if (written) {
-        rocksdb_iterator_t *at =
-            rocksdb_create_iterator_cf(rewriting.from.base, options, rewriting.from.families[EVD_FAMILY_RECORDS]);
-        written = add_records(&rewriting, at, ret_error);
+static bool copy_family(struct rewriting *rewriting, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    struct evd_database from;
+    if (!evd_database_open_family(&from, &rewriting->options, rewriting->from, family, ret_error)) return false;
+    bool is_copied = true;
+    if (from.families[family] != NULL) {
+        rocksdb_readoptions_t *options = evd_read_options_new();
+        rocksdb_iterator_t *at = rocksdb_create_iterator_cf(from.base, options, from.families[family]);
+        is_copied = add_records(rewriting, family, at, ret_error);
         rocksdb_iter_destroy(at);
+        rocksdb_readoptions_destroy(options);
     }
+    evd_database_close(&from);
+    return is_copied;
+}
+
+/* A family that was written out past the damage needs neither the damaged log nor those before it. */
+static bool copy_past_damage(struct rewriting *rewriting, enum evd_family family,
+                             char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    while (!copy_family(rewriting, family, ret_error)) {
+        if (strstr(ret_error, family == EVD_FAMILY_CHUNKS ? "ahead of WALs in CF chunks"
+                                                          : "ahead of WALs in CF records") == NULL ||
+            !delete_oldest_log(rewriting->from))
+            return false;
+        rewriting->has_deleted_log = true;
+    }
+    return true;
+}
+
+/* Chunks may be in the logs before the damage and in those after it, so they are read before and after any is deleted.
+ */
+static bool copy_families(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    bool has_chunks = copy_family(rewriting, EVD_FAMILY_CHUNKS, ret_error);
+    if (!copy_past_damage(rewriting, EVD_FAMILY_RECORDS, ret_error)) return false;
+    return (has_chunks && !rewriting->has_deleted_log) || copy_past_damage(rewriting, EVD_FAMILY_CHUNKS, ret_error);
+}
+
+static bool rewrite(const char *from, const char *to, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    struct rewriting rewriting = {.from = from, .batch = rocksdb_writebatch_create()};
+    evd_database_options_init(&rewriting.options, write_buffer_bytes, block_cache_bytes);
+    bool written = mkdir(to, 0700) == 0 && evd_database_open(&rewriting.to, &rewriting.options, to, true, ret_error) &&
+                   copy_families(&rewriting, ret_error);
     evd_database_close(&rewriting.to);
-    evd_database_close(&rewriting.from);
     evd_database_options_done(&rewriting.options);
-    rocksdb_readoptions_destroy(options);
     rocksdb_writebatch_destroy(rewriting.batch);
     return written;
 }

@@ -72,15 +72,17 @@ test('a killed move resumes and detects a changed copy; exports and receipts are
 test('after a restore with MongoDB\'s tools only the damaged project stays read-only', async context => {
   const store = leaseDatabase(), daemon = await Daemon.start({ store });
   context.after(() => daemon.done());
-  const damaged = await Review.ready(daemon), intact = await Review.create(daemon);
+  const damaged = await Review.ready(daemon), intact = await Review.ready(daemon), report = pdf(3_000_000);
+  await body(upload(intact, intact.admin, intact.studies[0]!, report));
   await stop(daemon);
   const hasTools = spawnSync('mongorestore', ['--version']).error === undefined;
-  await context.test('mongorestore is detected', { skip: !hasTools && 'mongorestore is not on the PATH' }, async () => {
+  await context.test('mongorestore is detected, and restores every byte of a file', { skip: !hasTools && 'mongorestore is not on the PATH' }, async () => {
     const flags = ['--uri', store, '--quiet', `--archive=${dataOf(daemon)}/dump`];
     execFileSync('mongodump', flags);
     execFileSync('mongorestore', [...flags, '--drop']);
     await daemon.restart();
     assert.deepEqual((await checked(intact)).discontinuities.map(gap => gap.reason), ['detected']);
+    await assertHolds(intact, intact.studies[0]!, report);
     await stop(daemon);
   });
 
