@@ -34,11 +34,17 @@ const struct evd_ctl_path_row evd_ctl_paths[EVD_CTL_PATH_COUNT] = {
 #include "paths.def"
 };
 
+#define ID_OPTIONS (EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(STAGE_ID))
+
 enum evd_ctl_option evd_ctl_verb_id_option(const struct evd_ctl_verb *verb) {
     static const enum evd_ctl_option ids[] = {EVD_CTL_OPTION_FORM, EVD_CTL_OPTION_PROFILE, EVD_CTL_OPTION_FROM_STAGE,
                                               EVD_CTL_OPTION_TO_STAGE};
     for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
         if ((verb->needs >> ids[i] & 1) != 0) return ids[i];
+    evd_ctl_option_set optional = verb->most > 0 ? 0 : verb->takes & ID_OPTIONS;
+    if (optional == EVD_CTL_TAKES(FORM)) return EVD_CTL_OPTION_FORM;
+    if (optional == EVD_CTL_TAKES(PROFILE)) return EVD_CTL_OPTION_PROFILE;
+    if (optional == EVD_CTL_TAKES(STAGE_ID)) return EVD_CTL_OPTION_STAGE_ID;
     return EVD_CTL_OPTION_COUNT;
 }
 
@@ -47,7 +53,7 @@ static bool first_operand_is(const struct evd_ctl_verb *verb, const char *name) 
 }
 
 evd_ctl_option_set evd_ctl_verb_id_aliases(const struct evd_ctl_verb *verb) {
-    if (first_operand_is(verb, "SCOPE")) return EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(STAGE_ID);
+    if (first_operand_is(verb, "SCOPE")) return ID_OPTIONS;
     if (first_operand_is(verb, "FORM")) return EVD_CTL_TAKES(FORM);
     if (first_operand_is(verb, "PROFILE")) return EVD_CTL_TAKES(PROFILE);
     bool needs_stage = (verb->needs & (EVD_CTL_TAKES(FROM_STAGE) | EVD_CTL_TAKES(TO_STAGE))) != 0;

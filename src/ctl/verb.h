@@ -122,7 +122,8 @@ extern const struct evd_ctl_path_row evd_ctl_paths[EVD_CTL_PATH_COUNT];
  * parser converts the other.
  */
 
-/** The required option that holds the id, or EVD_CTL_OPTION_COUNT. */
+/** The option that holds the id: a required one, or the only one of a verb without arguments. Else
+ * EVD_CTL_OPTION_COUNT. */
 enum evd_ctl_option evd_ctl_verb_id_option(const struct evd_ctl_verb *verb);
 
 /** The options that stand for the declared spelling. */

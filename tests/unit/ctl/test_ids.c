@@ -43,6 +43,8 @@ START_TEST(both_spellings_give_the_verb_the_same_arguments) {
         {"batch open " ID " " OTHER, "batch open " OTHER " --stage " ID, ID " " OTHER},
         {"fence release " ID " --reason x", "fence release --profile " ID " --reason x", ID " --reason x"},
         {"export answers " ID, "export answers --form " ID, "--form " ID},
+        {"export quotes " ID, "export quotes --form " ID, "--form " ID},
+        {"files missing " ID, "files missing --stage " ID, "--stage " ID},
         {"form diff " ID " 1 2", "form diff 1 2 --form " ID, "1 2 --form " ID},
         {"form edit " ID " " OTHER, "form edit " OTHER " --form " ID, OTHER " --form " ID},
         {"profile edit " ID " p.json", "profile edit p.json --profile " ID, "p.json --profile " ID},
