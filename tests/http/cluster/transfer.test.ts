@@ -72,7 +72,8 @@ test('a killed move resumes and detects a changed copy; exports and receipts are
 test('after a restore with MongoDB\'s tools only the damaged project stays read-only', async context => {
   const store = leaseDatabase(), daemon = await Daemon.start({ store });
   context.after(() => daemon.done());
-  const damaged = await Review.ready(daemon), intact = await Review.ready(daemon), report = pdf(3_000_000);
+  const damaged = await Review.ready(daemon), intact = await Review.create(daemon), report = pdf(3_000_000);
+  await intact.addStudies([{ title: 'With a report' }]);
   await body(upload(intact, intact.admin, intact.studies[0]!, report));
   await stop(daemon);
   const hasTools = spawnSync('mongorestore', ['--version']).error === undefined;
