@@ -238,6 +238,7 @@ static void post_next_part(struct evd_runtime *runtime, struct evd_call *call) {
 
 /* NULL: the call may take any worker. */
 static struct evd_share *share_of(struct evd_runtime *runtime, const struct evd_call *call) {
+    assert(runtime != NULL);
     if (call->long_read.is_needed) return &runtime->long_reads;
     return call->is_step ? &runtime->read_steps : NULL;
 }
