@@ -148,8 +148,7 @@ static bool copy_past_damage(struct rewriting *rewriting, enum evd_family family
     return true;
 }
 
-/* Chunks may be in the logs before the damage and in those after it, so they are read before and after any is deleted.
- */
+/* Chunks may be in logs on both sides of the damage, so they are read before and after any log is deleted. */
 static bool copy_families(struct rewriting *rewriting, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     bool has_chunks = copy_family(rewriting, EVD_FAMILY_CHUNKS, ret_error);
     if (!copy_past_damage(rewriting, EVD_FAMILY_RECORDS, ret_error)) return false;
