@@ -10,9 +10,9 @@
 #include "suite.h"
 
 #include "evidenced/base/clock.h"
-#include "evidenced/store/embedded.h"
+#include "store/embedded/internal.h"
 
-enum { SHORT_MS = 60 };
+enum { SHORT_MS = 60, FORCE_BOTTOMMOST = 2 /* of RocksDB's BottommostLevelCompaction */ };
 
 static struct faultfs_control disk;
 static char directory[FAULTFS_TEXT_BYTES];
@@ -36,9 +36,16 @@ static SUITE_UNUSED void disk_prepare(void) {
     faultfs_use(&disk);
 }
 
+/* RocksDB would rewrite a new store's first tables when the first snapshot ends, and so meet the test's fault before
+ * the test's commit does. They are rewritten here instead. */
 static SUITE_UNUSED void disk_setup(void) {
     disk_prepare();
     disk_open();
+    const struct evd_database *database = &((struct evd_embedded *)store)->database;
+    rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
+    rocksdb_compactoptions_set_bottommost_level_compaction(options, FORCE_BOTTOMMOST);
+    rocksdb_compact_range_cf_opt(database->base, database->families[EVD_FAMILY_META], options, NULL, 0, NULL, 0);
+    rocksdb_compactoptions_destroy(options);
 }
 
 static SUITE_UNUSED void log_only(void) {
