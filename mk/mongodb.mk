@@ -56,6 +56,8 @@ $(BUILD)/tools/mongorestore:
 	@tools/fetch-conda-program mongorestore mongo-tools $(abspath $(@D))
 
 check-mongodb-cluster: $(BUILD)/tools/mongorestore
+# The drain commits 40,000 transactions, and other stages share the cores.
+check-mongodb-cluster: export EVIDENCED_FILE_TIMEOUT = 3600
 check-mongodb-cluster: export PATH := $(PATH):$(abspath $(BUILD))/tools/mongorestore-env/bin
 
 # Checks that the benchmark completes with many clients, not how fast it is.

@@ -33,6 +33,7 @@ struct evd_methods_draft {
 struct form_work {
     bool is_in_form;
     const struct evd_gold_snapshot *gold;
+    const struct evd_study *study; /* as stored; NULL if the gold has no state to read */
     enum evd_gold_state state;
     struct evd_uuids authors;
 };
@@ -90,9 +91,25 @@ static struct form_work read_work(struct evd_call *call, evd_uuid form, const st
         if (version != NULL && !evd_uuids_contain(work.authors, version->author))
             EVD_LIST_PUT(evd_call_arena(call), work.authors, NULL, &version->author);
     }
-    const struct evd_gold_subject subject = {.study = study, .snapshot = work.gold};
-    work.state = *evd_gold_states_read(call, form, call->cut.stamp, &subject, 1);
+    work.study = study;
     return work;
+}
+
+/* For the whole page at once, because each call reads the form's history. */
+static void read_gold_states(struct evd_call *call, struct methods_page *page, evd_uuid form, size_t form_at) {
+    struct evd_gold_subject subjects[EVD_LIMIT_PAGE_DEFAULT];
+    struct form_work *works[EVD_LIMIT_PAGE_DEFAULT];
+    size_t count = 0;
+    for (size_t i = 0; i < page->count; i++) {
+        struct form_work *work = page->items[i].study == NULL ? NULL : &page->items[i].work[form_at];
+        if (work == NULL || work->study == NULL) continue;
+        subjects[count] = (struct evd_gold_subject){.study = work->study, .snapshot = work->gold};
+        works[count++] = work;
+    }
+    if (count == 0) return;
+    const enum evd_gold_state *states = evd_gold_states_read(call, form, call->cut.stamp, subjects, count);
+    for (size_t i = 0; i < count; i++)
+        works[i]->state = states[i];
 }
 
 static void read_study(struct evd_call *call, const struct evd_methods *methods, const struct evd_flow_rules *rules,
@@ -146,6 +163,8 @@ static void methods_read(struct evd_call *call, const struct evd_export_stream *
         if (draft->pass == IMPORTS) read_import(call, draft, page->records[i], &page->items[i]);
         if (draft->pass == STUDIES) read_study(call, &draft->methods, &page->rules, page->records[i], &page->items[i]);
     }
+    for (size_t i = 0; i < draft->methods.form_count; i++)
+        read_gold_states(call, page, draft->methods.forms[i].id, i);
 }
 
 static struct evd_outcome methods_refuse(struct evd_call *call, struct evd_export_stream *stream) {
