@@ -1,6 +1,7 @@
 # The Debian package as its users meet it: installed on a fresh system, booted in a container that has only a loopback.
 
 PACKAGE_CHECK = $(BUILD)/package
+UNPACKED      = $(PACKAGE_CHECK)/unpacked
 DEBIAN_SUITE  = $(shell . /etc/os-release && [ "$$ID" = debian ] && echo "$$VERSION_CODENAME")
 CAN_BOOT      = $(and $(filter 0,$(shell id -u)),$(DEBIAN_SUITE),$(shell command -v mmdebstrap),$(shell command -v systemd-nspawn),$(shell command -v dh))
 
@@ -32,7 +33,10 @@ check-package: web/node_modules/.package-lock.json tests/console/node_modules/.p
 
 # With the package that is in $(DIST).
 run-package-test: $(PACKAGE_CHECK)/root.made
-	@rm -rf $(PACKAGE_CHECK)/tests
+	@rm -rf $(PACKAGE_CHECK)/tests $(UNPACKED)
+	@dpkg-deb -x $(DIST)/evidenced_*.deb $(UNPACKED)
+	@INSTALLED_DOCS=$(UNPACKED)/usr/share/doc/evidenced $(NODE) --test tests/docs/links.test.mjs
+	@$(NODE) tests/tutorial/run.mjs $(UNPACKED)/usr/share/doc/evidenced/docs/api/tutorial.md $(UNPACKED)/usr/bin
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(PACKAGE_CHECK)/tests tests/console/package/*.test.ts
 	@ln -s $(abspath tests/console/node_modules tests/console/package.json) $(PACKAGE_CHECK)/tests
 	@NODE=$(NODE) SYSTEM_ROOT=$(abspath $(PACKAGE_CHECK))/root DIST=$(abspath $(DIST)) unshare --net \
