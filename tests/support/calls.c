@@ -86,8 +86,9 @@ static void compare_messages(void) {
                   "%zu aggregates for\n%s", aggregates, seen.calls);
     bool commits = take_message("commitTransaction", "");
     ck_assert_msg(commits || !writes, "no commit for\n%s", seen.calls);
-    /* Each further part of a view in parts has its own snapshot, and begins with the membership. */
-    for (const char *at = seen.calls; !writes && (at = strstr(at, "\nget membership")) != NULL; at++)
+    /* Each further part of a call in parts has its own snapshot, and begins as the first one does. */
+    const char *next_part = writes ? "\nget membership 1\nget commandLedger" : "\nget membership";
+    for (const char *at = seen.calls; (at = strstr(at, next_part)) != NULL; at++)
         (void)take_message("commitTransaction", "");
     for (size_t i = 0; i < seen.message_count; i++)
         ck_assert_msg(seen.messages[i][0] == '\0', "a message too many, %s, for\n%s", seen.messages[i], seen.calls);
