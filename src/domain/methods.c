@@ -37,9 +37,13 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
                            const struct evd_methods_votes *votes, struct evd_arena *scratch) {
     const struct evd_profile_summary *entry = votes->entry;
     if (entry == NULL || entry->votes.count == 0) return;
+    int64_t rated = screening->ratings.items;
     evd_rating_table_add(&screening->ratings, votes->ratings, votes->rating_count);
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, scratch);
-    if (outcome->final.value != EVD_SCREENING_INCLUDED && outcome->final.value != EVD_SCREENING_EXCLUDED) return;
+    if (outcome->final.value != EVD_SCREENING_INCLUDED && outcome->final.value != EVD_SCREENING_EXCLUDED) {
+        screening->undecided += screening->ratings.items - rated;
+        return;
+    }
     struct evd_uuids authors = {EVD_NEW_ARRAY(scratch, evd_uuid, entry->votes.count), 0};
     for (size_t i = 0; i < entry->votes.count; i++)
         if (evd_vote_counts(&entry->votes.items[i], profile))
@@ -66,6 +70,22 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
         form->by_consensus++;
     else
         form->by_reconciler++;
+}
+
+void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
+                            struct evd_arena *arena) {
+    for (size_t i = 0; i < methods->imports.count; i++) {
+        struct evd_methods_import *known = &methods->imports.items[i];
+        if (!evd_text_equal(known->source, source)) continue;
+        if (is_ignored && !known->is_ignored) return;
+        if (!is_ignored && known->is_ignored) known->first_day = day;
+        known->last_day = day;
+        known->is_ignored = is_ignored;
+        return;
+    }
+    const struct evd_methods_import first = {
+        .source = evd_text_copy(arena, source), .first_day = day, .last_day = day, .is_ignored = is_ignored};
+    EVD_LIST_PUT(arena, methods->imports, NULL, &first);
 }
 
 /* Writing. Each sentence ends with a space, which the end of a paragraph takes back. */
@@ -191,6 +211,7 @@ static void write_screening(struct evd_buffer *out, const struct evd_methods_scr
     if (priority.size_bytes > 0 && is_update)
         evd_buffer_print(out, "[The numbers on priority screening include the earlier version. Say so.] ");
     write_agreement(out, screening);
+    write_gap(out, "The agreement includes records without a final decision", screening->undecided, "Settle them.");
     write_shares(out, "Disagreements were settled", settled, COUNT(settled));
     write_gap(out, "The reviewers' decision was overruled", screening->overruled, "Say by whom and why.");
     write_gap(out, "Some of these decisions were made in another tool", screening->adopted,
@@ -205,7 +226,8 @@ static void write_form(struct evd_buffer *out, const struct evd_methods_form *fo
     const char *start =
         evd_text_print(out->arena, "The form “" EVD_TEXT_FMT "” was filled in for each study", EVD_TEXT_ARG(form->name))
             .bytes;
-    if (form->team.reviewers.count == 0) evd_buffer_print(out, "%s [no answers are final yet]. ", start);
+    if (form->team.reviewers.count == 0)
+        evd_buffer_print(out, "[The form “" EVD_TEXT_FMT "” has no usable answers yet.] ", EVD_TEXT_ARG(form->name));
     write_team(out, start, &form->team);
     write_shares(out, "The answers were", settled, COUNT(settled));
     write_gap(out, "Some studies have no final answers yet", form->unfinished, "They are not counted here.");
@@ -225,7 +247,7 @@ static void write_gaps(struct evd_buffer *out, const struct evd_methods *methods
                   counts[EVD_FLOW_OTHER_SOUGHT].unlisted,
               "Describe how.");
     write_gap(out, "The flow diagram also counts studies that were removed after screening began", methods->removed,
-              "Say why they were removed.");
+              "The numbers of reviewers and their agreement leave them out. Say why they were removed.");
     write_gap(out, "Records still await a decision",
               counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n + counts[EVD_FLOW_OTHER_UNSCREENED].n +
                   counts[EVD_FLOW_OTHER_UNASSESSED].n,

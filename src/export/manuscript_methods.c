@@ -41,7 +41,7 @@ struct form_work {
 /* What was read for one record of the page. */
 struct item {
     const struct evd_import_source *source; /* of an import */
-    bool is_counted;                        /* an import */
+    bool is_import, is_undone;              /* at the cut */
     const struct evd_study *study;          /* at the cut; NULL if there was none */
     struct evd_methods_votes *votes;        /* by profile */
     struct form_work *work;                 /* by form */
@@ -140,7 +140,8 @@ static void read_import(struct evd_call *call, const struct evd_methods_draft *d
     EVD_WANT(call, IMPORT_SOURCE, import->base.id, &item->source);
     EVD_WANT(call, OPERATION, import->undone_by, &undo);
     evd_reader_fetch(call);
-    item->is_counted = evd_flow_counts_import(import) || (undo != NULL && undo->requested_at > end_ms);
+    item->is_import = evd_flow_counts_import(import) || undo != NULL;
+    item->is_undone = undo != NULL && undo->requested_at <= end_ms;
 }
 
 static void methods_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -230,21 +231,13 @@ static struct evd_text day_of(int64_t time_ms, struct evd_arena *arena) {
     return evd_text_print(arena, "%d %s", day.tm_mday, month);
 }
 
-/* Imports arrive oldest first. */
-static void add_import(struct evd_methods_draft *draft, const struct evd_operation *import,
-                       const struct evd_import_source *source) {
+static void add_import(struct evd_methods_draft *draft, const struct evd_operation *import, const struct item *item) {
     struct evd_arena *arena = draft->counters.arena;
-    if (source != NULL && source->type.value == EVD_FROM_UPDATE) return;
+    const struct evd_import_source *source = item->source;
+    bool is_ignored = item->is_undone || (source != NULL && source->type.value == EVD_FROM_UPDATE);
     struct evd_text name =
         evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
-    struct evd_text day = day_of(import->requested_at, arena);
-    for (size_t i = 0; i < draft->methods.imports.count; i++) {
-        if (!evd_text_equal(draft->methods.imports.items[i].source, name)) continue;
-        draft->methods.imports.items[i].last_day = day;
-        return;
-    }
-    const struct evd_methods_import first = {.source = evd_text_copy(arena, name), .first_day = day, .last_day = day};
-    EVD_LIST_PUT(arena, draft->methods.imports, NULL, &first);
+    evd_methods_add_import(&draft->methods, name, day_of(import->requested_at, arena), is_ignored, arena);
 }
 
 static void add_label(struct evd_stopping_report *report, const struct evd_profile *profile,
@@ -287,7 +280,7 @@ static void add_record(struct evd_call *call, struct evd_methods_draft *draft, c
     switch (draft->pass) {
     case IMPORTS: {
         const struct evd_operation *import = page->records[at];
-        if (item->is_counted) add_import(draft, import, item->source);
+        if (item->is_import) add_import(draft, import, item);
         draft->after = time_value(import->requested_at);
         break;
     }

@@ -117,7 +117,7 @@ test('a study that is merged, split, removed, queried or retracted is named, and
 
   await republish(review, questions.slice(1), { policy: { completed: 'notCounted' } });
   assert.ok((await leftOut(review)).includes('Lee 2020||outdated'));
-  assert.match(await methods(), /no answers are final yet.*outdated or queried \(n = 2\)/s);
+  assert.match(await methods(), /\n\[The form “.*” has no usable answers yet\.\] \[.*outdated or queried \(n = 2\)/s);
   assert.deepEqual(await all(earlier), bytes);
 });
 

@@ -22,6 +22,7 @@ struct evd_methods_screening {
     bool is_full_text;
     struct evd_methods_team team;
     int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, overruled, adopted;
+    int64_t undecided; /* in the ratings, but without a final outcome */
     struct evd_rating_table ratings;
 };
 
@@ -35,6 +36,7 @@ struct evd_methods_form {
 /* The days on which a source's files were imported, as they are printed. */
 struct evd_methods_import {
     struct evd_text source, first_day, last_day;
+    bool is_ignored; /* all are updates or undone, which count only for studies without another record */
 };
 
 struct evd_methods {
@@ -64,6 +66,10 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
 /** Count one study of the form. `gold` is NULL if it has none; `authors` completed the versions that it rests on. */
 void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
                           enum evd_gold_state state, struct evd_uuids authors, struct evd_arena *arena);
+
+/** Imports arrive oldest first. An ignored one dates its source only if no other does. */
+void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
+                            struct evd_arena *arena);
 
 /** Plain text: a paragraph for the sources, one for each step, and one for what else is missing. */
 void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out);

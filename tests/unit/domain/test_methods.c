@@ -42,6 +42,8 @@ START_TEST(the_methods_say_how_each_study_was_decided) {
         {"", "i", -1, "were screened [no decision is final yet].\n"},
         {"ii", "ii", -1, "100.0% (kappa is undefined, because all votes were the same).\n"},
         {"ie", "ie", -1, "[no decision is final yet]. Where reviewers voted independently (n = 1)"},
+        {"ie", "ie", -1, "[The agreement includes records without a final decision (n = 1). Settle them.]\n"},
+        {"i", "i", -1, "were screened [no decision is final yet].\n"},
         {"ie", "ii", -1, "settled by a reviewer changing their vote (n = 1).\n"},
         {"ie", "iee", -1, "(Cohen's kappa = 0.00). Disagreements were settled by majority vote (n = 1).\n"},
         {"iee", "iee", -1, "33.3% (Fleiss' kappa = -0.50)"},
@@ -71,4 +73,23 @@ START_TEST(the_methods_say_how_each_study_was_decided) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: methods", the_methods_say_how_each_study_was_decided)
+START_TEST(an_undone_import_dates_its_source_only_if_no_other_does) {
+    /* A letter for each day's import: counted or undone. Then the first and the last day, from 0. */
+    static const char *const cases[][2] = {{"u", "00"}, {"uu", "01"}, {"uc", "11"}, {"cu", "00"}, {"ucucu", "13"}};
+    struct evd_arena memory;
+    evd_arena_init(&memory, EVD_MIB);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_methods methods = {0};
+        for (size_t day = 0; cases[i][0][day] != '\0'; day++)
+            evd_methods_add_import(&methods, EVD_TEXT("Embase"), evd_text_print(&memory, "%zu", day),
+                                   cases[i][0][day] == 'u', &memory);
+        ck_assert_uint_eq(methods.imports.count, 1);
+        ck_assert_int_eq(methods.imports.items[0].first_day.bytes[0], cases[i][1][0]);
+        ck_assert_int_eq(methods.imports.items[0].last_day.bytes[0], cases[i][1][1]);
+    }
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: methods", the_methods_say_how_each_study_was_decided,
+              an_undone_import_dates_its_source_only_if_no_other_does)
