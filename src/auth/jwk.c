@@ -186,8 +186,8 @@ enum evd_jwk_reading evd_jwk_init(const json_t *member, struct evd_jwk *ret_key,
     const json_t *id = json_object_get(member, "kid");
     struct evd_text id_text = evd_strict_json_text(id);
     if (!json_is_object(member)) return unusable(ret_why, "is not an object");
-    if (!json_is_string(json_object_get(member, "kty"))) return unusable(ret_why, "has no \"kty\"");
     if (is_private(member)) return EVD_JWK_PRIVATE;
+    if (!json_is_string(json_object_get(member, "kty"))) return unusable(ret_why, "has no \"kty\"");
     if (member_is(member, "kty", "oct")) return EVD_JWK_SKIPPED;
     if (!is_for_signatures(member)) return EVD_JWK_SKIPPED;
     if (!find_algorithm(member, &key.algorithm)) return EVD_JWK_SKIPPED;
