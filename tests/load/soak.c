@@ -93,7 +93,8 @@ static bool stays(struct soak *soak, enum figure figure, bool untimed) {
 
 static bool judge(struct soak *soak, bool untimed) {
     bool reached = soak->exhausted == 0;
-    if (!reached) (void)printf("missed: %llu commands ran out of attempts\n", (unsigned long long)soak->exhausted);
+    if (!reached)
+        (void)printf("missed: %llu requests got 429 or ran out of attempts\n", (unsigned long long)soak->exhausted);
     if (bench_process_figures(soak->office.process).resident_mib > most_mib) {
         (void)printf("missed: more than %.0f MiB are resident\n", most_mib);
         reached = false;

@@ -89,6 +89,18 @@ START_TEST(a_client_that_retries_every_second_does_not_prolong_an_overload) {
 }
 END_TEST
 
+START_TEST(clients_that_retry_at_once_cannot_prolong_an_overload_for_ever) {
+    begin();
+    ck_assert_uint_eq(come(MOST + 1, 0), MOST);
+    for (int now_ms = 100; now_ms < EVD_QUEUE_OVERLOAD_MS; now_ms += 100) {
+        serve_all();
+        ck_assert_uint_eq(come(MOST, now_ms), FEW);
+    }
+    serve_all();
+    ck_assert_uint_eq(come(MOST, EVD_QUEUE_OVERLOAD_MS), MOST);
+}
+END_TEST
+
 START_TEST(what_goes_on_may_always_wait_and_takes_nobodys_place) {
     static struct evd_task going_on[FEW];
     bool let_in = true;
@@ -111,4 +123,5 @@ EVD_TEST_MAIN("runtime: the queue", who_comes_at_once_with_many_others_waits_and
               beyond_the_most_nobody_is_let_in, when_somebody_waits_too_long_only_a_few_are_let_in_from_then_on,
               as_many_as_before_are_let_in_when_nobody_was_turned_away_for_a_while,
               a_client_that_retries_every_second_does_not_prolong_an_overload,
+              clients_that_retry_at_once_cannot_prolong_an_overload_for_ever,
               what_goes_on_may_always_wait_and_takes_nobodys_place)
