@@ -1,5 +1,6 @@
 // Runs a release, so that a test can write data with it and continue with this build.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,9 +40,16 @@ export async function stop(daemon: Daemon): Promise<void> {
   assert.equal(await daemon.ended(), 0);
 }
 
+/** The documented step before a new daemon starts on MongoDB. A start's own build has a time limit, which a slow disk exceeds. */
+export function buildIndexes({ store }: Daemon): void {
+  const bin = process.env['EVIDENCED_BIN']!;
+  execFileSync(join(bin, 'evidencectl'), ['indexes', 'build'], { env: { PATH: bin, EVIDENCED_STORE: store, MONGOC_DISABLE_SHM: '1' }, stdio: 'pipe' });
+}
+
 /** Stops the daemon and starts this build on its data. Existing callers follow it. */
 export async function upgrade(daemon: Daemon): Promise<void> {
   await stop(daemon);
+  if (onMongoDB) buildIndexes(daemon);
   daemon.released = null;
   await daemon.restart();
 }

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Review } from '../../support/review.js';
-import { stop, testUpgrade, verified } from '../../support/upgrade.js';
+import { buildIndexes, stop, testUpgrade, verified } from '../../support/upgrade.js';
 
 const levels = { '0.1.0': 1, '0.2.0': 2 };
 const writerFloor = Number(/EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1]);
@@ -29,6 +29,7 @@ testUpgrade('a Study that the release replaces keeps the fields it does not know
 testUpgrade('a rolling upgrade keeps every Save and respects the writer floor', {}, async ({ daemon: released, release, context }) => {
   const review = await Review.ready(released);
   const ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  buildIndexes(released);
   const current = await released.beside();
   context.after(() => current.done());
   const path = `${review.session()}/save`, body = review.body({ participants: 1 });
