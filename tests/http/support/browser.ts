@@ -1,5 +1,6 @@
 // A browser without a page: it has an origin and a cookie, and signs in through the daemon's links.
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { asOperator, type Reply } from './caller.js';
 import { checkAnswer, operationOf } from './contract.js';
 import type { Daemon } from './daemon.js';
@@ -21,7 +22,7 @@ export class Browser {
   async ask(method: string, path: string, sent?: object, headers: Record<string, string | null> = {}): Promise<Reply> {
     const all = {
       Origin: ORIGIN, Cookie: `theme=dark; ${this.cookie}`, Authorization: this.token ? `Bearer ${this.token}` : null,
-      'Content-Type': sent ? 'application/json' : null, 'Idempotency-Key': crypto.randomUUID(), ...headers,
+      'Content-Type': sent ? 'application/json' : null, 'Idempotency-Key': randomUUID(), ...headers,
     };
     const response = await fetch(this.daemon.api + path, {
       method, body: sent ? JSON.stringify(sent) : null, headers: Object.entries(all).filter((entry): entry is [string, string] => entry[1] !== null),
