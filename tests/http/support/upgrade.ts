@@ -1,11 +1,11 @@
 // Runs a release, so that a test can write data with it and continue with this build.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { Daemon } from './daemon.js';
+import { ctl } from './integrity.js';
 import type { Review } from './review.js';
 
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
@@ -42,8 +42,7 @@ export async function stop(daemon: Daemon): Promise<void> {
 
 /** The documented step before a new daemon starts on MongoDB. A start's own build has a time limit, which a slow disk exceeds. */
 export function buildIndexes({ store }: Daemon): void {
-  const bin = process.env['EVIDENCED_BIN']!;
-  execFileSync(join(bin, 'evidencectl'), ['indexes', 'build'], { env: { PATH: bin, EVIDENCED_STORE: store, MONGOC_DISABLE_SHM: '1' }, stdio: 'pipe' });
+  ctl(['indexes', 'build'], 0, { PATH: process.env['EVIDENCED_BIN']!, EVIDENCED_STORE: store, MONGOC_DISABLE_SHM: '1' });
 }
 
 /** Stops the daemon and starts this build on its data. Existing callers follow it. */
