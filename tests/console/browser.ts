@@ -35,6 +35,12 @@ export async function newProfile(browser: Browser): Promise<Page> {
   return context.newPage();
 }
 
+/** Leaves the page first: while a tab closes, Chromium sends the requests that a route would have aborted. */
+export async function closeTab(page: Page): Promise<void> {
+  await page.goto('about:blank');
+  await page.close();
+}
+
 type Scope = Page | Locator;
 
 /** Agrees if the console asks for confirmation. */

@@ -6,7 +6,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { taskPath } from '../http/support/gold.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { attach, audit, click, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
+import { attach, audit, click, closeTab, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
 
 let page: Page, review: Review, token: string;
 
@@ -15,7 +15,7 @@ const select = (name: string, label: string) => page.getByRole('combobox', { nam
 async function reopenTab() {
   const closed = page, url = page.url();
   page = await page.context().newPage();
-  await closed.close();
+  await closeTab(closed);
   await page.context().unrouteAll();
   await page.goto(`${url}?token=${token}`);
 }

@@ -6,7 +6,7 @@ import { until } from '../http/locks/cluster.js';
 import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { audit, click, faults, launch, MARKUP, newProfile, sees, skip, textbox } from './browser.js';
+import { audit, click, closeTab, faults, launch, MARKUP, newProfile, sees, skip, textbox } from './browser.js';
 
 const ABSTRACT = `Adults with asthma were randomised to breathing exercises or usual care. Mice were not studied. ${MARKUP} `.repeat(14);
 const REASONS = ['population', 'intervention', 'comparator', 'outcome', 'design'].map(id => ({ id, label: `Wrong ${id}` }));
@@ -58,7 +58,7 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
   const unsent = await press(page, 'i'), refused = await press(page, 'i');
   await sees(page, '2 votes are waiting for the server');
   const context = page.context();
-  await page.close();
+  await closeTab(page);
   const study = review.studies[Number(refused.at(-1))]!;
   const colleague = await review.member('reviewer');
   await until('the colleague’s vote', async () => { // a claim that the closed page had sent may arrive after the release
