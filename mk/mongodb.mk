@@ -10,7 +10,8 @@ MONGODB_FAILURE_OBJS  := $(addprefix $(O)/tests/mongodb/,proxy.o saves.o server.
 MONGODB_STORE_TESTS := $(addprefix $(O)/tests/store/test_,indexes isolation port threads writes)
 MONGODB_SUITES      := $(filter $(O)/tests/command/% $(O)/tests/unit/runtime/%,$(TESTS)) \
                        $(addprefix $(O)/tests/http/test_,daemon ctl imports)
-# The tests mostly wait for the driver and for elections.
+# The store tests mostly wait for the driver and for elections. The command suites keep one server busy, and run one
+# per core: more would slow a large read past its deadline.
 MONGODB_JOBS ?= 6
 
 CHECK_STAGES      += check-mongodb-store@test
@@ -45,7 +46,7 @@ check-mongodb-7: $(MONGODB_7_TESTS) $(MONGODB)
 
 ## make check-mongodb   the command, HTTP and client suites on MongoDB; MONGODB_URI selects your server (PROFILE=test)
 check-mongodb: $(MONGODB_SUITES) $(PROGRAMS) $(MONGODB) $(CLIENT)/compiled $(FRONTEND)/tests/compiled
-	@$(ON_MONGODB) env $(RUN) -j $(MONGODB_JOBS) $(MONGODB_SUITES)
+	@$(ON_MONGODB) env $(RUN) $(MONGODB_SUITES)
 	@$(RUN_NODE_ON_MONGODB) $(CLIENT) $(FRONTEND_TESTS)
 
 ## make check-mongodb-cluster   failover on a three-member replica set, and two mongos routers (PROFILE=test)
