@@ -10,10 +10,10 @@ int64_t evd_mongo_patience_ms(const struct evd_mongo *store, int64_t deadline_ms
     return left_ms < 1 ? 1 : left_ms;
 }
 
-/* Hosts that say they belong to another set are forgotten. When none is left the driver says so at once, in no words.
- */
+/* Hosts that say they belong to another set are forgotten. When none is left the driver fails at once and gives no
+ * reason: its message is empty, or in newer versions only the suffix ". Topology type: ...". */
 static bool has_nobody_to_ask(bson_error_t *error) {
-    if (error->message[0] != '\0') return false;
+    if (error->message[0] != '\0' && error->message[0] != '.') return false;
     bson_set_error(error, MONGOC_ERROR_SERVER_SELECTION, MONGOC_ERROR_SERVER_SELECTION_FAILURE,
                    "no host in the URI is a member of the replica set it names");
     return true;
