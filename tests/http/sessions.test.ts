@@ -239,3 +239,24 @@ test('a session cannot be saved past the size at which it can still be read', as
   assert.equal(await save(['long104'], value, ['long0']), 105);
   assert.equal((await ada.get(session)).json.answers.length, 105);
 });
+
+test('Fix cannot take a session past that size with the long answers of another form', async () => {
+  const ids = Array.from({ length: 105 }, (_, i) => `shared${i}`), value = '😀'.repeat(20_000);
+  const questions = ids.map(id => ({ id, label: id, kind: 'text' as const })), study = review.studies[0];
+  const large = await review.addForm({ target: 1 }, questions), small = await review.addForm({ target: 1 }, questions.slice(-2));
+  const session = review.session(study, large.form), [fits, exceeds] = ids.slice(-2) as [string, string];
+  let baseVersion: string | null = null;
+  const save = async (names: string[], text: string) => {
+    const saved = await ada.post(`${session}/save`, review.body(Object.fromEntries(names.map(id => [id, text])), { stage: large.stage, baseVersion }));
+    baseVersion = saved.json.versionId;
+    return saved.json as Schemas['SessionReceipt'];
+  };
+  for (let from = 0; from < 103; from += 13) await save(ids.slice(from, Math.min(from + 13, 103)), value);
+  const answers = (await save([fits, exceeds], 'Short')).answers.map(({ question, revision }) => ({ question, value, baseRevision: revision }));
+  const changed = (await ada.post(`${review.session(study, small.form)}/save`, { ...review.body({}, { stage: small.stage }), answers })).json as Schemas['SessionReceipt'];
+  const fix = (names: string[]) => ({ stage: large.stage, baseVersion, draft: null,
+    answers: changed.answers.filter(one => names.includes(one.question)).map(({ question, revision }) => ({ question, revision })) });
+  assert.match((await ada.refused('SizeLimitExceeded', 'POST', `${session}/fix`, { body: fix([fits, exceeds]) })).detail, /8 MiB/);
+  assert.equal((await ada.post(`${session}/fix`, fix([fits]))).status, 200);
+  assert.deepEqual(await outdated(session), [exceeds]);
+});

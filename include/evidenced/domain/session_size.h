@@ -6,7 +6,7 @@
 
 #include "evidenced/domain/answer.h"
 
-/* Only a Save with a long answer is checked, because the check reads the session. Short ones add at most 10 MiB. */
+/* Only a change to a long answer is checked, because the check reads the session. Short ones add at most 10 MiB. */
 enum { EVD_LONG_ANSWER_BYTES = 1024, EVD_SESSION_MIB = 8 };
 
 /** The bytes of its value, notes and quotes. */

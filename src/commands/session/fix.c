@@ -3,6 +3,7 @@
  * the same author made of them. Domain page §2.
  */
 #include "commands/session/session.h"
+#include "evidenced/domain/session_size.h"
 #include "evidenced/domain/sharing.h"
 #include "evidenced/records/keys.h"
 
@@ -79,6 +80,15 @@ static bool moves_references(const struct fix *state) {
     return false;
 }
 
+static bool moves_long_answer(const struct fix *state) {
+    for (size_t i = 0; i < state->count; i++) {
+        if (state->named[i].current == NULL) continue;
+        struct evd_answer answer = evd_session_answer_of(state->named[i].current);
+        if (evd_answer_size_bytes(&answer) > EVD_LONG_ANSWER_BYTES) return true;
+    }
+    return false;
+}
+
 static void want_kept(struct evd_call *call, struct fix *state) {
     struct evd_pins base = state->read.base_pins;
     if (!state->read.is_pinned) return;
@@ -110,6 +120,10 @@ static void fix_read(struct evd_call *call) {
     }
     if (moves_references(state)) want_kept(call, state);
     evd_revisions_fetch(call, &state->revisions);
+    if (state->kept == NULL && moves_long_answer(state)) {
+        want_kept(call, state);
+        evd_revisions_fetch(call, &state->revisions);
+    }
     search_declared(call, state);
 }
 
@@ -155,7 +169,7 @@ static void check_named(struct evd_call *call, struct fix *state, size_t at) {
 }
 
 /* The whole set as it will be, for what one answer alone cannot tell. */
-static void check_references(struct evd_call *call, struct fix *state) {
+static struct evd_outcome check_whole(struct evd_call *call, struct fix *state) {
     struct evd_pins base = state->read.base_pins, changes = {state->changes, state->count};
     struct evd_answer *answers = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_answer, base.count + state->count);
     size_t count = 0;
@@ -164,7 +178,11 @@ static void check_references(struct evd_call *call, struct fix *state) {
             answers[count++] = evd_session_answer_of(state->kept[i]);
     for (size_t i = 0; i < state->count; i++)
         answers[count++] = answer_of(call, state, i);
-    evd_answers_check_instances(state->read.definition, answers, count, &state->errors);
+    struct evd_outcome size =
+        moves_long_answer(state) ? evd_session_size_refuse(answers, count, evd_call_arena(call)) : evd_ok();
+    if (size.code != EVD_OK) return size;
+    if (moves_references(state)) evd_answers_check_instances(state->read.definition, answers, count, &state->errors);
+    return evd_errors_outcome(&state->errors);
 }
 
 static bool all_is_there(const struct fix *state) {
@@ -193,7 +211,7 @@ static struct evd_outcome validate(struct evd_call *call, struct fix *state) {
     state->pins = evd_pins_overlay(state->read.base_pins, state->changes, state->count, evd_call_arena(call));
     for (size_t i = 0; i < state->count; i++)
         check_named(call, state, i);
-    if (state->kept != NULL && state->errors.total == 0) check_references(call, state);
+    if (state->kept != NULL && state->errors.total == 0) return check_whole(call, state);
     return evd_errors_outcome(&state->errors);
 }
 
