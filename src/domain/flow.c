@@ -203,12 +203,16 @@ static struct source *source_of(struct evd_flow_tally *tally, evd_uuid import) {
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source) {
     struct source *counted = source_of(tally, source->base.id);
     *counted = (struct source){key_of_source(source->type), evd_text_copy(tally->arena, source->name),
-                               source->type.value == EVD_FROM_UPDATE};
+                               !evd_flow_counts_source(source)};
     if (!is_previous(tally, source->at)) add_unlisted(tally, counted, unusable, source->skipped);
 }
 
 bool evd_flow_counts_import(const struct evd_operation *import) {
     return !import->dry_run && import->status.value != EVD_OPERATION_REFUSED && evd_uuid_is_nil(import->undone_by);
+}
+
+bool evd_flow_counts_source(const struct evd_import_source *source) {
+    return source == NULL || source->type.value != EVD_FROM_UPDATE;
 }
 
 static void warn(struct evd_flow_tally *tally, struct evd_text sentence) {

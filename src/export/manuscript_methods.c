@@ -234,7 +234,7 @@ static struct evd_text day_of(int64_t time_ms, struct evd_arena *arena) {
 static void add_import(struct evd_methods_draft *draft, const struct evd_operation *import, const struct item *item) {
     struct evd_arena *arena = draft->counters.arena;
     const struct evd_import_source *source = item->source;
-    bool is_ignored = item->is_undone || (source != NULL && source->type.value == EVD_FROM_UPDATE);
+    bool is_ignored = item->is_undone || !evd_flow_counts_source(source);
     struct evd_text name =
         evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
     evd_methods_add_import(&draft->methods, name, day_of(import->requested_at, arena), is_ignored, arena);

@@ -31,8 +31,7 @@ void evd_file_history_read(struct evd_call *call, struct evd_file_history *histo
         EVD_WANT(call, IMPORT_SOURCE, id, &source);
         evd_reader_fetch(call);
         if (import == NULL || import->report == NULL) return;
-        if (evd_flow_counts_import(import) && (source == NULL || source->type.value != EVD_FROM_UPDATE))
-            history->counted = import;
+        if (evd_flow_counts_import(import) && evd_flow_counts_source(source)) history->counted = import;
         id = import->report->repeats == NULL ? evd_uuid_nil() : import->report->repeats->operation;
     }
 }
@@ -61,7 +60,7 @@ void evd_source_record_import(struct evd_call *call, const struct evd_file_histo
     }
     report->file_digest = history->digest;
     if (history->counted != NULL)
-        report->repeats = describe(history->counted, source.type.value == EVD_FROM_UPDATE, evd_call_arena(call));
+        report->repeats = describe(history->counted, !evd_flow_counts_source(&source), evd_call_arena(call));
     if (call->options.dry_run) return;
     struct evd_imported_file file = {.base.id = history->digest};
     if (history->latest != NULL) file = *history->latest;

@@ -61,6 +61,8 @@ struct evd_text evd_flow_label(struct evd_text text);
 
 /** False for a dry run, and for an import that was refused or undone. */
 bool evd_flow_counts_import(const struct evd_operation *import);
+/** False for a file that only updates records. An import without a source (NULL) is a database search. */
+bool evd_flow_counts_source(const struct evd_import_source *source);
 
 /* Counts records, added in the order of these functions. It copies what it needs. */
 struct evd_flow_tally;

@@ -123,5 +123,12 @@ START_TEST(a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_r
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: flow", a_study_ends_where_the_position_rule_puts_it,
+START_TEST(only_an_update_file_is_no_source_of_records) {
+    ck_assert(evd_flow_counts_source(NULL));
+    ck_assert(evd_flow_counts_source(&(struct evd_import_source){.type = evd_name_of(EVD_FROM_REGISTER)}));
+    ck_assert(!evd_flow_counts_source(&(struct evd_import_source){.type = evd_name_of(EVD_FROM_UPDATE)}));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: flow", only_an_update_file_is_no_source_of_records, a_study_ends_where_the_position_rule_puts_it,
               a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_reports)
