@@ -26,7 +26,8 @@ bool evd_queue_let_in(struct evd_queue *queue, struct evd_task *task, int64_t no
     bool has_enough = queue->let_in >= queue->few;
     bool is_backed_up = queue->count >= queue->most || (has_enough && has_long_wait(queue, now_ms));
     if (is_backed_up) queue->backed_up_ms = now_ms;
-    bool is_overloaded = now_ms < queue->overloaded_until_ms && now_ms - queue->backed_up_ms < EVD_QUEUE_OVERLOAD_MS;
+    bool is_overloaded =
+        now_ms < queue->overloaded_until_ms && now_ms - queue->backed_up_ms < EVD_LIMIT_QUEUE_OVERLOAD_MS;
     if (is_backed_up || (has_enough && is_overloaded)) {
         if (is_backed_up && queue->excess < 0) queue->excess = 0;
         if (queue->excess < MAX_EXCESS) queue->excess += REJECTION_WEIGHT;

@@ -4,7 +4,7 @@
  * Whoever comes at once with many others waits a little, and is served. But when more come than can be served, a long
  * queue only makes everybody wait, and so do many that share the processors. So once somebody has waited too long, few
  * are let in, and served soon; the others know at once. That ends when few had to be turned away for a while,
- * and at the latest EVD_QUEUE_OVERLOAD_MS after the last long wait.
+ * and at the latest EVD_LIMIT_QUEUE_OVERLOAD_MS after the last long wait.
  *
  * What goes on was let in before: it may always wait, and takes no place of those who come.
  *
@@ -18,9 +18,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-
-/* Clients that retry without a pause look like an overload, even if the full queue could serve them all. */
-enum { EVD_QUEUE_OVERLOAD_MS = 30000 };
 
 struct evd_queue {
     size_t most; /* tasks waiting */

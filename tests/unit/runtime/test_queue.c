@@ -92,12 +92,12 @@ END_TEST
 START_TEST(clients_that_retry_at_once_cannot_prolong_an_overload_for_ever) {
     begin();
     ck_assert_uint_eq(come(MOST + 1, 0), MOST);
-    for (int now_ms = 100; now_ms < EVD_QUEUE_OVERLOAD_MS; now_ms += 100) {
+    for (int now_ms = 100; now_ms < EVD_LIMIT_QUEUE_OVERLOAD_MS; now_ms += 100) {
         serve_all();
         ck_assert_uint_eq(come(MOST, now_ms), FEW);
     }
     serve_all();
-    ck_assert_uint_eq(come(MOST, EVD_QUEUE_OVERLOAD_MS), MOST);
+    ck_assert_uint_eq(come(MOST, EVD_LIMIT_QUEUE_OVERLOAD_MS), MOST);
 }
 END_TEST
 
