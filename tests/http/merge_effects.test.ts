@@ -56,11 +56,12 @@ test('a merge is refused while any form has gold on the duplicate alone', async 
     await body((await review.member('reviewer')).post(`${review.session(study, form)}/complete`, review.body({ randomised: false }, { stage })));
     await reconcile(review.admin, `${review.path}/studies/${study}/forms/${form}`, choose({}));
   }
-  const refusal = async () => (await review.admin.post(`${review.path}/studies/${b}/merge`, { into: a })).text;
+  const refusal = async () => (await review.admin.post(`${review.path}/studies/${b}/merge`, { into: a })).json.detail;
   await publish(b, second);
   assert.match(await refusal(), /other direction/);
   await publish(a, review);
-  assert.match(await refusal(), new RegExp(`${second.form}. Reconcile that form`));
+  const { name } = await body(review.admin.get(`${review.path}/forms/${second.form}`));
+  assert.match(await refusal(), new RegExp(`"${name}". Reconcile that form`));
   await publish(a, second);
   await merge(review, b, a);
 });

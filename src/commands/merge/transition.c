@@ -82,14 +82,17 @@ static struct evd_outcome refuse_gold(struct evd_call *call, const struct evd_st
                                       const struct evd_study *primary) {
     evd_uuid form = form_with_sole_gold(duplicate, primary);
     if (evd_uuid_is_nil(form)) return evd_ok();
-    char id[EVD_UUID_TEXT_BYTES + 1];
-    evd_uuid_format(form, id);
+    const struct evd_form *head;
+    EVD_WANT(call, FORM, form, &head);
+    evd_reader_fetch(call);
+    if (head == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const char *advice = evd_uuid_is_nil(form_with_sole_gold(primary, duplicate))
                              ? "Merge in the other direction to keep them."
                              : "Reconcile that form on the other study first.";
-    return evd_refused(
-        EVD_REASON_ADMISSION,
-        evd_text_print(evd_call_arena(call), "Only the duplicate has reconciled answers for form %s. %s", id, advice));
+    return evd_refused(EVD_REASON_ADMISSION,
+                       evd_text_print(evd_call_arena(call),
+                                      "Only the duplicate has reconciled answers for the form \"" EVD_TEXT_FMT "\". %s",
+                                      EVD_TEXT_ARG(head->name), advice));
 }
 
 static struct evd_outcome refuse_primary(struct evd_call *call, const struct evd_study *study,
