@@ -67,7 +67,8 @@ export const MANUSCRIPT_DOWNLOADS: DownloadRow<ManuscriptScope>[] = [
 export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
   {
     title: 'The whole review',
-    about: 'Studies, decisions and answers in one archive. Only the second has the PDFs.',
+    about:
+      'Studies, decisions and answers in one archive, without work on removed studies. Only the second has the PDFs.',
     files: [
       { name: 'review.zip', load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }) },
       {

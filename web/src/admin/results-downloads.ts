@@ -53,7 +53,7 @@ const JUDGEMENTS: DownloadRow<FormScope> = {
 };
 const LEFT_OUT: DownloadRow<FormScope> = {
   title: 'Left out',
-  about: 'Each study or result that these files leave out, and why.',
+  about: 'Each study or result that these files leave out, and why. Removed and merged studies are not listed.',
   files: [file('left-out.csv')],
 };
 

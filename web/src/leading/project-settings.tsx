@@ -48,7 +48,8 @@ export function SettingsPage() {
       <Card title="Deleting">
         <p class="muted">
           This erases every study, vote, answer and PDF, and cannot be undone.{' '}
-          <a href={link('exports')}>Export the whole review</a> with its PDFs first.
+          <a href={link('exports')}>Export the whole review</a> with its PDFs first. The export leaves out work on
+          removed studies.
           {!archived && ' Only an archived project can be deleted.'}
         </p>
         {archived && (
