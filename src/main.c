@@ -3,7 +3,6 @@
  */
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/base/config.h"
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
@@ -71,18 +70,6 @@ static int list_crash_points(void) {
 #endif
 }
 
-static int list_canaries(void) {
-#ifdef EVD_TEST
-    for (int canary = 0; canary < EVD_CANARY_COUNT; canary++)
-        (void)printf("%-30s %s\n", evd_canary_name((enum evd_canary)canary),
-                     evd_canary_meaning((enum evd_canary)canary));
-    return fflush(stdout) == 0 ? DONE : FAILED;
-#else
-    (void)fprintf(stderr, "evidenced: Only test builds have canaries.\n");
-    return MISUSED;
-#endif
-}
-
 /* A sentence may come with success too. */
 static int tell(const char *error, int status) {
     if (error[0] != '\0') (void)fprintf(stderr, "evidenced: %s\n", error);
@@ -121,7 +108,7 @@ static int act(const struct evd_config *config, const struct evd_config_input *i
     case EVD_ACTION_MOVE_STORE: return tell(error, evd_daemon_move_store(config, input, stdout, error));
     case EVD_ACTION_BUILD_INDEXES: return build_indexes(config, input);
     case EVD_ACTION_LIST_CRASH_POINTS: return list_crash_points();
-    case EVD_ACTION_LIST_CANARIES: return list_canaries();
+    case EVD_ACTION_LIST_CANARIES: return tell("This build has no canaries.", MISUSED);
     }
     abort();
 }

@@ -42,7 +42,6 @@
  * than the margin in the time of a lease. Wall clocks may say anything. Reads need no licence: an answer of an
  * instance that was buried may be as old as it is slow.
  */
-#include "evidenced/base/canary.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
 #include "evidenced/store/store.h"
@@ -68,7 +67,7 @@ static struct evd_outcome may_write(void *self, int64_t began_in) {
     bool has_place = began_in != 0 && began_in == atomic_load(&fleet->place);
     if (!has_place || !evd_fleet_has_licence(fleet)) return evd_outcome_of(EVD_STORE_IS_UNAVAILABLE);
     if (evd_fleet_is_skewed(fleet)) return evd_outcome_of(EVD_CLOCK_DRIFT);
-    if (atomic_load(&fleet->holds_floor) || EVD_CANARY(WRITER_FLOOR_IGNORED)) return evd_ok();
+    if (atomic_load(&fleet->holds_floor)) return evd_ok();
     struct evd_outcome refused = evd_refused(EVD_REASON_WRITER_FLOOR, older);
     refused.for_now = true;
     return refused;

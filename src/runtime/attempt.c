@@ -4,7 +4,6 @@
  * An attempt is a function of what was asked and one snapshot. It is left early only by evd_attempt_settle or by an
  * exhausted arena, both of which jump to evd_attempt_run's frame, the one place that holds what needs releasing.
  */
-#include "evidenced/base/canary.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
@@ -26,7 +25,7 @@ static struct evd_outcome outcome_of_store(enum evd_store_status status) {
     case EVD_STORE_OK: return evd_ok();
     case EVD_STORE_CONFLICT:
     case EVD_STORE_DUPLICATE: return evd_outcome_of(EVD_RETRYABLE_CONFLICT);
-    case EVD_STORE_UNKNOWN: return evd_outcome_of(EVD_CANARY(UNKNOWN_TAKEN_FOR_DONE) ? EVD_OK : EVD_OUTCOME_UNKNOWN);
+    case EVD_STORE_UNKNOWN: return evd_outcome_of(EVD_OUTCOME_UNKNOWN);
     case EVD_STORE_UNAVAILABLE: return evd_outcome_of(EVD_STORE_IS_UNAVAILABLE);
     case EVD_STORE_FULL: return evd_outcome_of(EVD_STORE_IS_FULL);
     case EVD_STORE_TOO_LARGE:
@@ -66,10 +65,9 @@ static bool needs_no_membership(const struct evd_command *command) {
 /* Named before the command's own reads, so that they come with its first fetch and cost no call of their own. */
 void evd_attempt_want_admission(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
-    bool blind = EVD_CANARY(LEDGER_NOT_READ) || (EVD_CANARY(UNKNOWN_RUN_AGAIN) && call->attempts_charged > 0);
     if (is_ledgered(call)) {
         reads->ledger_id = evd_ledger_id(call->ids.project, call->command_id);
-        if (!blind) EVD_WANT(call, COMMAND_LEDGER, reads->ledger_id, &reads->ledger);
+        EVD_WANT(call, COMMAND_LEDGER, reads->ledger_id, &reads->ledger);
     }
     evd_restore_gate_want(call);
     if (needs_no_membership(call->command)) return;
@@ -82,9 +80,9 @@ void evd_attempt_want_admission(struct evd_call *call) {
 /* A replay wins over everything that may have changed since. */
 static void replay(struct evd_call *call, const struct evd_command_ledger *ledger) {
     struct evd_text digest = {(const char *)call->digest.bytes, sizeof call->digest.bytes};
-    bool same = EVD_CANARY(DIGEST_NOT_COMPARED) || evd_text_equal(ledger->digest, digest);
+    bool same = evd_text_equal(ledger->digest, digest);
     if (!same) evd_attempt_settle(call, evd_outcome_of(EVD_COMMAND_DIGEST_MISMATCH));
-    call->receipt = EVD_CANARY(REPLAY_RENDERED_ANEW) ? EVD_TEXT("{}") : ledger->receipt;
+    call->receipt = ledger->receipt;
     call->replayed = true;
     evd_attempt_settle(call, evd_ok());
 }
@@ -95,7 +93,7 @@ void evd_attempt_admit(struct evd_call *call) {
     call->membership = reads->membership;
     bool belongs = needs_no_membership(call->command) ||
                    (acts_as_operator(call) ? reads->project != NULL : evd_authority_is_member(reads->membership));
-    if (!belongs && !EVD_CANARY(MEMBERSHIP_NOT_CHECKED)) evd_attempt_settle(call, evd_outcome_of(EVD_NOT_FOUND));
+    if (!belongs) evd_attempt_settle(call, evd_outcome_of(EVD_NOT_FOUND));
     if (reads->ledger != NULL) replay(call, reads->ledger);
 }
 
@@ -188,10 +186,7 @@ static void write_ledger(struct evd_call *call) {
     ledger->digest = (struct evd_text){(const char *)call->digest.bytes, sizeof call->digest.bytes};
     ledger->receipt = call->receipt;
     evd_audit_describe(call, ledger);
-    if (EVD_CANARY(LEDGER_NOT_READ) || EVD_CANARY(UNKNOWN_RUN_AGAIN))
-        EVD_INSERT_ONCE(call, command_ledger, ledger);
-    else
-        EVD_INSERT_RECORD(call, command_ledger, ledger);
+    EVD_INSERT_RECORD(call, command_ledger, ledger);
 }
 
 static size_t activity_bucket(evd_uuid project) {
@@ -249,7 +244,7 @@ static bool begin_writing(struct evd_call *call) {
         return false;
     }
     call->writes = EVD_NEW(evd_call_arena(call), struct evd_writes);
-    evd_stamp largest = EVD_CANARY(STAMP_OF_HOST_ONLY) ? 0 : call->reads->largest;
+    evd_stamp largest = call->reads->largest;
     evd_stamp watermark =
         call->long_read.is_needed ? call->long_read.watermark : evd_watermark_get(call->runtime, call->now_ms);
     if (watermark > largest) largest = watermark;
@@ -269,7 +264,6 @@ static enum evd_store_status commit_checked(struct evd_call *call) {
 }
 
 static bool came_first(enum evd_store_status status) {
-    if (EVD_CANARY(UNKNOWN_RUN_AGAIN) && status == EVD_STORE_UNKNOWN) return true;
     return status == EVD_STORE_CONFLICT || status == EVD_STORE_DUPLICATE;
 }
 
@@ -387,7 +381,6 @@ static bool must_read_again(struct evd_call *call) {
 }
 
 static enum evd_read_kind read_kind_of(const struct evd_call *call) {
-    if (EVD_CANARY(READS_LATEST) && call->command->commit == EVD_COMMIT_READ) return EVD_READ_LATEST;
     return call->long_read.is_open ? EVD_READ_LONG : EVD_READ_SNAPSHOT;
 }
 

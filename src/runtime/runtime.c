@@ -9,7 +9,6 @@
 #include "evidenced/runtime/runtime.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
 #include "evidenced/base/crash.h"
@@ -111,7 +110,7 @@ static void task_tries_again(struct evd_task *task) {
 static void leave_lanes(struct evd_runtime *runtime, struct evd_call *call) {
     while (call->lanes_held > 0) {
         struct evd_call *next = evd_lanes_leave(runtime->lanes, call, call->lane_studies[--call->lanes_held]);
-        if (next != NULL && !EVD_CANARY(LANE_NOT_HANDED_ON)) post_again(runtime, next, task_is_head);
+        if (next != NULL) post_again(runtime, next, task_is_head);
     }
 }
 
@@ -123,7 +122,7 @@ static void answer(struct evd_call *call) {
 /* False: whoever sees the last attempt before it end answers it. */
 static bool is_drained(struct evd_runtime *runtime, struct evd_call *call) {
     const struct evd_runtime_fleet *fleet = runtime->options.fleet;
-    bool is_alone = fleet == NULL || EVD_CANARY(OTHERS_NOT_AWAITED) || fleet->is_alone(fleet->self);
+    bool is_alone = fleet == NULL || fleet->is_alone(fleet->self);
     if (is_alone) return evd_inflight_drained(runtime->in_flight, call);
     fleet->await(fleet->self, call);
     return false;
@@ -147,7 +146,6 @@ static void finish(struct evd_runtime *runtime, struct evd_call *call) {
     if (!evd_locking_finish(call)) return;
     tell_begun(runtime, call);
     bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
-    if (EVD_CANARY(REVOCATION_NOT_AWAITED)) awaits = false;
     if (done && evd_watermark_finish(call)) awaits = true;
     if (!awaits || is_drained(runtime, call)) answer(call);
 }
@@ -220,7 +218,7 @@ static void leave_registry(struct evd_runtime *runtime, struct evd_call *call) {
     int64_t lands_within_ms = evd_store_lands_within_ms(runtime->options.store);
     bool is_fleets = call->command->scope == EVD_WRITES_INSTANCES; /* nothing is decided on it that could be late */
     bool may_land = call->outcome.code == EVD_OUTCOME_UNKNOWN && lands_within_ms > 0 && !is_fleets;
-    if (may_land && !EVD_CANARY(UNKNOWN_NOT_AWAITED))
+    if (may_land)
         evd_inflight_linger(runtime->in_flight, call, now_ms(runtime) + lands_within_ms);
     else
         answer_waiting(evd_inflight_leave(runtime->in_flight, call));

@@ -1,6 +1,5 @@
 #include "evidenced/workflow/identities.h"
 
-#include "evidenced/base/canary.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/workflow/search_queue.h"
 
@@ -170,7 +169,7 @@ static void write_entry(struct evd_call *call, const struct evd_identity_entry *
     if (record.holders.count == 1) record.holders.count = 0;
     if (entry->stored != NULL)
         EVD_REPLACE_RECORD(call, study_identity, &record);
-    else if (!EVD_CANARY(IDENTIFIER_NOT_TAKEN))
+    else
         EVD_INSERT_RECORD(call, study_identity, &record);
 }
 

@@ -1,15 +1,13 @@
 /*
- * sim [--seed N] [--schedules N] [--steps N] [--jobs N] [--verbose] [--twice] [--canary NAME] [--canaries]
+ * sim [--seed N] [--schedules N] [--steps N] [--jobs N] [--verbose] [--twice] [--no-conformance]
  *     [--workflow] [--first-failure]
  *
  * Runs that many seeds, from N on, in so many processes. A failing one is told with the command that runs it again,
  * after the fewest steps at which it still fails. --twice runs each seed again and compares all that was stored and
- * answered. --canary runs them with a deliberate bug, without the conformance check; --canaries runs every canary until
- * it is caught. --workflow runs the scenario of workflow.c. --first-failure stops there, without shrinking.
+ * answered. --no-conformance leaves a mutation to the oracles: the conformance check would abort first.
+ * --workflow runs the scenario of workflow.c. --first-failure stops there, without shrinking.
  */
 #include "sim.h"
-
-#include "evidenced/base/canary.h"
 
 #include <getopt.h>
 #include <stdio.h>
@@ -24,8 +22,7 @@ static struct sim sim;
 struct wish {
     uint64_t seed;
     unsigned schedules, steps, jobs;
-    bool verbose, twice, canaries, first_failure;
-    enum evd_canary canary;
+    bool verbose, twice, no_conformance, first_failure;
 };
 
 static unsigned long number(const char *text) {
@@ -38,15 +35,8 @@ static unsigned long number(const char *text) {
     return value;
 }
 
-static enum evd_canary canary(const char *name) {
-    for (int each = 0; each < EVD_CANARY_COUNT; each++)
-        if (strcmp(evd_canary_name((enum evd_canary)each), name) == 0) return (enum evd_canary)each;
-    (void)fprintf(stderr, "sim: %s is no canary\n", name);
-    exit(2);
-}
-
 static bool run(const struct wish *wish, uint64_t seed, unsigned steps) {
-    return sim_run(&sim, seed, steps, wish->verbose, wish->canary == EVD_CANARY_COUNT);
+    return sim_run(&sim, seed, steps, wish->verbose, !wish->no_conformance);
 }
 
 /* The fewest steps at which the seed still fails: a fault that shows after them is there before. */
@@ -157,18 +147,13 @@ static int run_all(const struct wish *wish) {
 }
 
 int main(int argc, char *argv[]) {
-    static const struct option options[] = {{"seed", required_argument, NULL, 's'},
-                                            {"schedules", required_argument, NULL, 'n'},
-                                            {"steps", required_argument, NULL, 't'},
-                                            {"jobs", required_argument, NULL, 'j'},
-                                            {"verbose", no_argument, NULL, 'v'},
-                                            {"twice", no_argument, NULL, '2'},
-                                            {"canary", required_argument, NULL, 'c'},
-                                            {"canaries", no_argument, NULL, 'a'},
-                                            {"workflow", no_argument, NULL, 'w'},
-                                            {"first-failure", no_argument, NULL, 'f'},
-                                            {NULL, 0, NULL, 0}};
-    struct wish wish = {.seed = 1, .schedules = 100, .steps = 1500, .jobs = 1, .canary = EVD_CANARY_COUNT};
+    static const struct option options[] = {
+        {"seed", required_argument, NULL, 's'},     {"schedules", required_argument, NULL, 'n'},
+        {"steps", required_argument, NULL, 't'},    {"jobs", required_argument, NULL, 'j'},
+        {"verbose", no_argument, NULL, 'v'},        {"twice", no_argument, NULL, '2'},
+        {"no-conformance", no_argument, NULL, 'c'}, {"workflow", no_argument, NULL, 'w'},
+        {"first-failure", no_argument, NULL, 'f'},  {NULL, 0, NULL, 0}};
+    struct wish wish = {.seed = 1, .schedules = 100, .steps = 1500, .jobs = 1};
     for (int option; (option = getopt_long(argc, argv, "", options, NULL)) != -1;) {
         switch (option) {
         case 's': wish.seed = number(optarg); break;
@@ -177,14 +162,11 @@ int main(int argc, char *argv[]) {
         case 'j': wish.jobs = number(optarg) == 0 ? 1 : (unsigned)number(optarg); break;
         case 'v': wish.verbose = true; break;
         case '2': wish.twice = true; break;
-        case 'c': wish.canary = canary(optarg); break;
-        case 'a': wish.canaries = true; break;
+        case 'c': wish.no_conformance = true; break;
         case 'w': sim.workflow = true; break;
         case 'f': wish.first_failure = true; break;
         default: return 2;
         }
     }
-    if (wish.canaries) return sim_canaries(wish.seed, wish.schedules, wish.steps, wish.jobs);
-    evd_canary_choose(wish.canary);
     return run_all(&wish);
 }

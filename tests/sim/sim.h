@@ -15,7 +15,6 @@
  *   oracle    what must be true after every commit, at every answer and at the end; shares nothing with what it judges
  *             but the records (oracle.h lists its files)
  *   run       one seed, two phases: safety under faults; then no faults, and everybody gets an answer
- *   canaries  the oracles against deliberate bugs
  *   main      many seeds, the shortest run that still fails
  */
 #ifndef EVIDENCED_TESTS_SIM_SIM_H
@@ -417,8 +416,5 @@ evd_uuid sim_made_up(const char *of, unsigned number);
 
 /** Run one seed. False: it failed, and sim->failure says how. */
 bool sim_run(struct sim *sim, uint64_t seed, unsigned steps, bool verbose, bool conformance);
-
-/** The oracles against every canary, the seeds from `seed` on. The exit status. */
-int sim_canaries(uint64_t seed, unsigned schedules, unsigned steps, unsigned jobs);
 
 #endif

@@ -4,7 +4,6 @@
  * None of them moves the content's etag: what is typed is not touched.
  */
 #include "commands/draft/draft.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/effects/notice.h"
@@ -25,7 +24,7 @@ static void read_lease(struct evd_call *call, struct lease *state, evd_uuid sess
     evd_reader_fetch(call);
     if (state->session == NULL) return;
     EVD_WANT(call, STUDY, state->session->study, &state->study);
-    if (!EVD_CANARY(REFERENCE_NOT_READ)) EVD_WANT(call, FORM, state->session->form, &state->form);
+    EVD_WANT(call, FORM, state->session->form, &state->form);
     evd_reader_fetch(call);
 }
 
@@ -93,7 +92,7 @@ static struct evd_outcome take_over_refuse(struct evd_call *call) {
     const struct lease *state = call->state;
     if (state->draft == NULL || !evd_study_exists(state->study)) return evd_outcome_of(EVD_NOT_FOUND);
     bool seen = request->lease_generation == state->draft->lease_generation;
-    if (seen || EVD_CANARY(TAKE_OVER_ANY_GENERATION)) return evd_ok();
+    if (seen) return evd_ok();
     struct evd_text members = evd_draft_members(call, state->draft);
     return (struct evd_outcome){.code = EVD_STALE_BASE,
                                 .members = evd_text_print(evd_call_arena(call), "\"base\":\"draftLease\"," EVD_TEXT_FMT,

@@ -2,7 +2,6 @@
  * What a person decides about typed text: discard the draft, adopt a copy into it, discard a copy. Each is noted.
  */
 #include "commands/draft/draft.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/records/keys.h"
@@ -50,7 +49,7 @@ static void read_settle(struct evd_call *call, struct settle *state) {
 static struct evd_outcome refuse_draft(struct evd_call *call, const struct settle *state) {
     const struct evd_held_draft_request *request = call->request;
     if (state->draft == NULL || state->session == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    bool held = !EVD_CANARY(SETTLED_WHILE_HELD) && evd_draft_is_held(state->draft, request->holder, call->now_ms);
+    bool held = evd_draft_is_held(state->draft, request->holder, call->now_ms);
     if (held) return evd_draft_held(call, state->draft, NULL);
     return request->etag == state->draft->etag ? evd_ok() : evd_draft_stale(call, state->draft);
 }
@@ -68,11 +67,9 @@ static struct evd_outcome discard_refuse(struct evd_call *call) {
 static void discard_derive(struct evd_call *call) {
     const struct settle *state = call->state;
     struct evd_session_draft *draft = EVD_CHANGE(call, session_draft, state->draft);
-    if (!EVD_CANARY(DISCARD_NOT_NOTED))
-        evd_draft_note(call, EVD_DRAFT_DISCARDED, state->session, draft, draft->content);
+    evd_draft_note(call, EVD_DRAFT_DISCARDED, state->session, draft, draft->content);
     draft->content = NULL;
-    if (!EVD_CANARY(REPETITION_OF_WHAT_IS_GONE))
-        draft->write_digest = (struct evd_text){0}; /* what the last autosave wrote is not there: no repetition of it */
+    draft->write_digest = (struct evd_text){0}; /* what the last autosave wrote is not there: no repetition of it */
     draft->etag++;
     draft->last_activity = call->now_ms;
     EVD_REPLACE_RECORD(call, session_draft, draft);
@@ -178,14 +175,13 @@ static void adopt_derive(struct evd_call *call) {
     struct evd_session_draft *draft = EVD_CHANGE(call, session_draft, state->draft);
     evd_draft_hold(draft, request->holder, call->now_ms);
     draft->content = evd_arena_copy(evd_call_arena(call), state->content, sizeof *state->content);
-    if (!EVD_CANARY(REPETITION_OF_WHAT_IS_GONE))
-        draft->write_digest = (struct evd_text){0}; /* it is not what the last autosave wrote: no repetition of that */
+    draft->write_digest = (struct evd_text){0}; /* it is not what the last autosave wrote: no repetition of that */
     draft->etag++;
     draft->last_activity = call->now_ms;
     if (state->new_session != NULL) EVD_INSERT_RECORD(call, form_session, state->new_session);
     EVD_PUT_RECORD(call, session_draft, draft);
     settle_copy(call, state, EVD_COPY_ADOPTED);
-    if (!EVD_CANARY(ADOPTING_FORGETS)) evd_draft_keeping_write(call, &state->keeping);
+    evd_draft_keeping_write(call, &state->keeping);
     evd_draft_note(call, EVD_DRAFT_COPY_ADOPTED, state->session, draft, state->copy->content);
     evd_draft_receipt(call, draft, state->keeping.content == NULL ? evd_uuid_nil() : state->keeping.id);
 }

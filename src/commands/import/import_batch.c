@@ -2,7 +2,6 @@
  * What every step of an import or an undo does with its operation and its batch.
  */
 #include "commands/import/import.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 
@@ -50,7 +49,6 @@ void evd_step_write(struct evd_call *call, const struct evd_batch_reads *reads, 
     if (is_settled)
         evd_notify(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_FINISHED, .subject = changed->base.id},
                    changed->requested_by);
-    if (EVD_CANARY(OPERATION_LEFT_OPEN)) is_settled = false;
     if (is_settled && reads->open != NULL) EVD_DELETE_RECORD(call, open_operation, reads->open);
     step->after = evd_operation_stand_of(changed);
     struct evd_step_receipt receipt = {.command_id = call->command_id,

@@ -8,7 +8,6 @@
  * first: take away, wait, look again.
  */
 #include "commands/import/import.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"
@@ -200,7 +199,7 @@ static void check_read(struct evd_call *call) {
         const struct evd_study *study;
         EVD_WANT(call, STUDY, row->study, &study);
         evd_reader_fetch(call);
-        if (study != NULL && !evd_study_exists(study) && !EVD_CANARY(UNDO_NOT_LOOKED_AGAIN))
+        if (study != NULL && !evd_study_exists(study))
             state->restored[i] = evd_study_updates_read(call, evd_workflow_read(call), &study, 1);
     }
     evd_identities_init(&state->identities, call, batch->rows.count);

@@ -5,7 +5,6 @@
  */
 #include "commands/session/session.h"
 #include "commands/session/taken_back.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/session_size.h"
 #include "evidenced/domain/sharing.h"
@@ -76,7 +75,7 @@ static void want_answers(struct evd_call *call) {
         answer->asked = &request->answers.items[i];
         answer->context =
             evd_answer_context(answer->asked->question, answer->asked->path.items, answer->asked->path.count);
-        evd_uuid study = EVD_CANARY(HEAD_WITHOUT_STUDY) ? evd_uuid_nil() : evd_path_session_study(call, call->caller);
+        evd_uuid study = evd_path_session_study(call, call->caller);
         answer->answer_namespace = evd_question_namespace(state->read.definition, answer->asked->question);
         answer->head_id = evd_author_head_id(call->ids.project, study, call->caller,
                                              evd_head_context(answer->answer_namespace, answer->context));
@@ -153,8 +152,6 @@ static void want_revisions(struct evd_call *call) {
     for (size_t i = 0; i < state->changed_count; i++) {
         struct evd_changed_answer *answer = &state->changed[i];
         answer->effect = evd_answer_effect_of(answer->head, answer->asked->base_revision, &answer->digest);
-        if (EVD_CANARY(STALE_ANSWER_TAKEN) && answer->head != NULL && answer->effect == EVD_ANSWER_STALE)
-            answer->effect = EVD_ANSWER_REVISE;
         if (answer->effect == EVD_ANSWER_STALE && answer->head != NULL && !answer->head->taken_back)
             evd_revision_want(call, &state->revisions, answer->head->current_revision, answer->head->pack,
                               &answer->current);
@@ -181,7 +178,7 @@ static void read_taken_back(struct evd_call *call, struct save *state) {
     const struct evd_save_request *request = options_of(call)->request;
     struct evd_pins base = state->read.base_pins;
     take_base_answers(call, state);
-    if (state->base_answers != NULL && !EVD_CANARY(BELOW_NOT_WITHDRAWN))
+    if (state->base_answers != NULL)
         state->below = evd_answers_below(state->base_answers, base.count, request->withdrawn.items,
                                          request->withdrawn.count, evd_call_arena(call));
     evd_taken_back_read(call, &state->taken_back, base, state->below, state->pinned);
@@ -264,7 +261,7 @@ static void check_changed(struct evd_call *call, struct save *state) {
         struct evd_answer answer = answer_of_change(call, state, i);
         evd_answer_check(state->read.definition, &answer, state->pins, &state->errors);
     }
-    if (!state->touches_elements || EVD_CANARY(REFERENCES_NOT_CHECKED)) return;
+    if (!state->touches_elements) return;
     const struct evd_answer *answers = whole_set(call, state, &count);
     evd_answers_check_instances(state->read.definition, answers, count, &state->errors);
 }
@@ -353,7 +350,7 @@ static evd_uuid write_revision(struct evd_call *call, struct evd_revision_writer
     if (state->options.copied_from != NULL) revision.copied_from = state->options.copied_from[answer - state->changed];
     revision.path.items = answer->asked->path.items;
     revision.path.count = answer->asked->path.count;
-    return EVD_CANARY(REVISION_NOT_WRITTEN) ? evd_uuid_nil() : evd_revision_write(call, writer, &revision);
+    return evd_revision_write(call, writer, &revision);
 }
 
 static void write_answer(struct evd_call *call, struct evd_revision_writer *writer, struct evd_changed_answer *answer) {

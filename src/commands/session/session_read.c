@@ -1,5 +1,4 @@
 #include "commands/session/session.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/domain/study.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/records/keys.h"
@@ -93,7 +92,7 @@ static void read_admission(struct evd_call *call, struct evd_session_reads *read
     if (!read->route_is_bound) return;
     if (read->scopes.code == EVD_STAGE_COMPLETED)
         read->scopes = call->approved ? evd_ok() : evd_slot_open(slot, workflow, study, evd_call_arena(call));
-    if (evd_session_has_place(read->session) || EVD_CANARY(ADMISSION_SKIPPED)) return;
+    if (evd_session_has_place(read->session)) return;
     struct evd_admitting_settings settings = {.stage = bases.stage, .seq = slot.rules->settings->seq};
     read->admitted_under = EVD_CHANGE(call, admitting_settings, &settings);
     read->admission = evd_admit(slot, study, read->author, call->now_ms, evd_call_arena(call));
@@ -195,7 +194,6 @@ static struct evd_outcome refuse_draft(struct evd_call *call, const struct evd_s
     }
     bool same = stored != NULL && declared->etag == stored->etag && declared->write_seq == stored->write_seq &&
                 evd_uuid_equal(declared->holder, stored->holder);
-    if (EVD_CANARY(DRAFT_BASE_IGNORED)) return evd_ok();
     return same ? evd_ok() : evd_draft_stale(call, stored);
 }
 
@@ -230,7 +228,7 @@ struct evd_outcome evd_session_refuse(struct evd_call *call, struct evd_session_
     if (!evd_study_exists(read->study) || read->form == NULL || !read->route_is_bound)
         return evd_outcome_of(EVD_NOT_FOUND);
     if (read->scopes.code != EVD_OK) return keep_refused(call, read, read->scopes);
-    bool fits = EVD_CANARY(SESSION_BASE_IGNORED) || evd_uuid_equal(bases.base_version, current);
+    bool fits = evd_uuid_equal(bases.base_version, current);
     if (!fits) return evd_stale_id(call, "session", bases.base_version, current);
     if (!evd_uuid_is_nil(current) && !read->is_pinned) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     return refuse_draft(call, read, bases);
@@ -238,7 +236,7 @@ struct evd_outcome evd_session_refuse(struct evd_call *call, struct evd_session_
 
 struct evd_outcome evd_session_refuse_held(struct evd_call *call, const struct evd_session_reads *read,
                                            struct evd_session_bases bases) {
-    bool held = !EVD_CANARY(DRAFT_HELD_IGNORED) && is_held(call, read, bases);
+    bool held = is_held(call, read, bases);
     if (held) return evd_draft_held(call, read->draft, &read->keeping);
     return refuse_size(call, read);
 }

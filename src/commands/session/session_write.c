@@ -1,5 +1,4 @@
 #include "commands/session/session.h"
-#include "evidenced/base/canary.h"
 #include "evidenced/domain/summary.h"
 #include "evidenced/domain/task.h"
 #include "evidenced/records/keys.h"
@@ -80,7 +79,6 @@ static void write_pins(struct evd_call *call, const struct evd_session_reads *re
     struct evd_pin_map map = evd_pin_map_of(pins, read->base_map, packs, changed_count, evd_call_arena(call));
     map.base.id = version_id;
     EVD_INSERT_RECORD(call, pin_map, &map);
-    if (EVD_CANARY(PINS_WRITTEN_TWICE)) EVD_INSERT_RECORD(call, pin_map, &map);
 }
 
 /* Every version writes the draft, so that an autosave racing it conflicts; the holder and the sequence it consumed
@@ -90,10 +88,9 @@ static int64_t write_draft(struct evd_call *call, const struct evd_session_reads
                                                           : EVD_NEW(evd_call_arena(call), struct evd_session_draft);
     draft->base.id = draft->session = read->session_id;
     draft->base_version = version_id;
-    if (!EVD_CANARY(DRAFT_NOT_EMPTIED)) draft->content = NULL;
-    if (!EVD_CANARY(LEFT_OUT_NOT_KEPT)) evd_draft_keeping_write(call, &read->keeping);
+    draft->content = NULL;
+    evd_draft_keeping_write(call, &read->keeping);
     draft->etag++;
-    if (EVD_CANARY(DRAFT_NOT_WRITTEN) && read->draft != NULL) return draft->etag;
     if (read->draft != NULL)
         EVD_REPLACE_RECORD(call, session_draft, draft);
     else
@@ -116,8 +113,7 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
     evd_claim_release(study, call->ids.form, read->author, arena);
     if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);
-    if (EVD_CANARY(FORM_WRITTEN)) EVD_REPLACE_RECORD(call, form, EVD_CHANGE(call, form, read->form));
-    if (!EVD_CANARY(STUDY_NOT_WRITTEN)) evd_study_update_write(call, read->update);
+    evd_study_update_write(call, read->update);
     return study->base.version;
 }
 
@@ -148,8 +144,7 @@ struct evd_session_receipt *evd_session_write(struct evd_call *call, const struc
     int64_t seq = session->version_seq;
     write_version(call, read, outcome, session);
     write_pins(call, read, outcome->pins, version_id, changed, changed_count);
-    if (!EVD_CANARY(EXPOSURES_NOT_KEPT))
-        (void)evd_exposed_write(call, outcome->exposed, session->base.id, version_id, seq, false);
+    (void)evd_exposed_write(call, outcome->exposed, session->base.id, version_id, seq, false);
     struct evd_session_receipt receipt = {.command_id = call->command_id,
                                           .stamp = call->stamp,
                                           .session = session->base.id,
@@ -158,7 +153,7 @@ struct evd_session_receipt *evd_session_write(struct evd_call *call, const struc
                                           .state = session->state,
                                           .form_version = outcome->form_version,
                                           .answer_count = (int64_t)outcome->pins.count};
-    receipt.draft_etag = write_draft(call, read, version_id) - EVD_CANARY(RECEIPT_OF_OLD_DRAFT);
+    receipt.draft_etag = write_draft(call, read, version_id);
     receipt.study_version = write_study(call, read, session);
     answer(call, &receipt, changed, changed_count);
     return evd_arena_copy(evd_call_arena(call), &receipt, sizeof receipt);
