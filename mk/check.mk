@@ -68,7 +68,7 @@ check-planted-race: $(PLANTED_RACE)
 	@tools/expect-race $(PLANTED_RACE)
 
 # Sources the formatter owns. The tables (*.def) are aligned by hand.
-FORMATTED = $(sort $(wildcard $(foreach d,src src/* src/*/* include/evidenced/* tests/* tests/*/*,$(d)/*.c $(d)/*.h)))
+FORMATTED = $(sort $(wildcard $(foreach d,src src/* src/*/* include/evidenced/* include/evidenced/*/* tests/* tests/*/* tests/unit/*/*,$(d)/*.c $(d)/*.h)))
 
 # Other versions lay out braced macros differently.
 CLANG_FORMAT    ?= $(or $(shell command -v clang-format-14),clang-format)

@@ -1,7 +1,7 @@
 /* The daemon's mailer: its options, log lines and metric. No address is ever logged. */
 #include "daemon_private.h"
 
-#include "evidenced/domain/notice.h"
+#include "evidenced/domain/people/notice.h"
 #include "evidenced/effects/mailer.h"
 
 enum { PASSWORD_BYTES = 4096 };

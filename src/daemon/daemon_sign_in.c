@@ -4,7 +4,7 @@
 
 #include "evidenced/auth/token_mint.h"
 #include "evidenced/commands/sign_in.h"
-#include "evidenced/domain/account.h"
+#include "evidenced/domain/people/account.h"
 #include "evidenced/effects/mailer.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
 #include "evidenced/base/random.h"
-#include "evidenced/domain/notice.h"
+#include "evidenced/domain/people/notice.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/runtime.h"
 

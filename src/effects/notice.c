@@ -1,7 +1,7 @@
 #include "evidenced/effects/notice.h"
 
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/reader.h"

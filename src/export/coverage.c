@@ -1,6 +1,6 @@
 #include "export/coverage.h"
 
-#include "evidenced/domain/external.h"
+#include "evidenced/domain/studies/external.h"
 
 enum { GAPS = 1000 };
 

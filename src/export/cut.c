@@ -1,8 +1,8 @@
 #include "export/cut.h"
 
 #include "evidenced/base/clock.h"
-#include "evidenced/domain/as_of.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/results/as_of.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/watermark.h"
 

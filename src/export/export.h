@@ -8,7 +8,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/sha256.h"
-#include "evidenced/domain/dataset.h"
+#include "evidenced/domain/results/dataset.h"
 #include "export/stream.h"
 
 #define EVD_EXPORT_NDJSON_TYPE "application/x-ndjson"

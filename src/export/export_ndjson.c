@@ -2,7 +2,7 @@
  * Exports as answers.ndjson: one object a line, all one reviewer answered on one study. The head, then an answer an
  * item, so that a line may be cut into pieces anywhere between.
  */
-#include "evidenced/domain/quote.h"
+#include "evidenced/domain/studies/quote.h"
 #include "evidenced/records/json.h"
 #include "export/export.h"
 

@@ -1,4 +1,4 @@
-#include "evidenced/domain/answer.h"
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"

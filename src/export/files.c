@@ -2,7 +2,7 @@
  * The reports and supplements in review.zip, a piece in each run. Their table, files.csv, is collected meanwhile and
  * follows them, so that it lists exactly what was sent.
  */
-#include "evidenced/domain/file.h"
+#include "evidenced/domain/studies/file.h"
 #include "evidenced/workflow/file.h"
 #include "export/stream.h"
 

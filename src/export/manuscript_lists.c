@@ -4,8 +4,8 @@
  * The runs count the flow if it is an update, read the labels, then the listed studies a page at a time, then the
  * exclusions that were made elsewhere.
  */
-#include "evidenced/domain/link.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/link.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/reference_write.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/workflow/screening_history.h"

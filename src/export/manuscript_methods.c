@@ -1,10 +1,10 @@
 /* methods.txt. The runs count the PRISMA flow, then page through the imports and the studies. The last writes the text.
  */
-#include "evidenced/domain/methods.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/stopping.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/results/methods.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/screening/stopping.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/merge.h"

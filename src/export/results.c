@@ -1,6 +1,6 @@
 #include "export/results.h"
 
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>

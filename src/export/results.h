@@ -6,9 +6,9 @@
 #ifndef EVIDENCED_SRC_EXPORT_RESULTS_H
 #define EVIDENCED_SRC_EXPORT_RESULTS_H
 
-#include "evidenced/domain/bias_table.h"
-#include "evidenced/domain/effect_table.h"
-#include "evidenced/domain/result_table.h"
+#include "evidenced/domain/results/bias_table.h"
+#include "evidenced/domain/results/effect_table.h"
+#include "evidenced/domain/results/result_table.h"
 #include "export/export.h"
 #include "export/study_labels.h"
 

@@ -1,7 +1,7 @@
 /* The screening tables: a row for each decision, for each study and profile, or for each study. */
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 
-#include "evidenced/domain/blinding.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "export/studies.h"
 
 enum { DECISIONS_PER_PAGE = 1000 };

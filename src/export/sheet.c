@@ -1,7 +1,7 @@
 #include "export/sheet.h"
 
 #include "evidenced/base/clock.h"
-#include "evidenced/domain/dataset.h"
+#include "evidenced/domain/results/dataset.h"
 
 #include <fcntl.h>
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "export/studies.h"
 
-#include "evidenced/domain/link.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/link.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/reference_write.h"
 #include "evidenced/formats/spreadsheet.h"
 

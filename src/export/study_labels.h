@@ -6,7 +6,7 @@
 #ifndef EVIDENCED_SRC_EXPORT_STUDY_LABELS_H
 #define EVIDENCED_SRC_EXPORT_STUDY_LABELS_H
 
-#include "evidenced/domain/study_label.h"
+#include "evidenced/domain/results/study_label.h"
 #include "export/cut.h"
 
 enum { EVD_MOST_LABELLED_STUDIES = 200000 };

@@ -3,7 +3,7 @@
  */
 #include "formats/fields.h"
 
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "formats/scan.h"
 
 enum { PMID_DIGITS = 40, OPEN_ALEX_BYTES = 80 }; /* as a study stores them */

@@ -1,7 +1,7 @@
 #include "formats/record.h"
 
-#include "evidenced/domain/reference_features.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/reference_features.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "formats/entities.h"
 
 #include <assert.h>

@@ -1,7 +1,7 @@
 #include "evidenced/runtime/bulk_lock.h"
 
 #include "evidenced/base/clock.h"
-#include "evidenced/domain/external.h"
+#include "evidenced/domain/studies/external.h"
 #include "runtime/private.h"
 
 enum { DEFAULT_MAX_STUDIES = 10000, DEFAULT_CEILING_MS = 30 * 60 * 1000 };

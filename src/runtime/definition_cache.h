@@ -6,7 +6,7 @@
 #define EVIDENCED_SRC_RUNTIME_DEFINITION_CACHE_H
 
 #include "evidenced/base/arena.h"
-#include "evidenced/domain/definition.h"
+#include "evidenced/domain/forms/definition.h"
 
 struct evd_definition_cache;
 

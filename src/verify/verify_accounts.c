@@ -1,5 +1,5 @@
 /* A member's confirmed sign-in address must lead back to them, or their links would not be sent. */
-#include "evidenced/domain/account.h"
+#include "evidenced/domain/people/account.h"
 #include "verify/verify.h"
 
 struct member {

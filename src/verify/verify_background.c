@@ -1,7 +1,7 @@
 /* What background work must keep true: summaries are swept, notices have a subject, and nothing is long overdue. */
 #include "evidenced/domain/integrity.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/summary.h"
 #include "verify/verify.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /*
  * Forms and stages: published versions are there and unchanged, bindings hold from both ends.
  */
-#include "evidenced/domain/definition.h"
+#include "evidenced/domain/forms/definition.h"
 #include "evidenced/records/keys.h"
 #include "verify/verify.h"
 

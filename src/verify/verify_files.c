@@ -1,6 +1,6 @@
 /* Every file has its study and its content, every content has its bytes, and the counts of files and bytes add up. */
-#include "evidenced/domain/file.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/file.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/file.h"
 #include "verify/verify.h"
 

@@ -1,5 +1,5 @@
 /* Tasks and current gold: everything they name exists, and answers said to be agreed equal their inputs. */
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/history.h"

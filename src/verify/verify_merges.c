@@ -1,5 +1,5 @@
 /* Each study agrees with its latest lifecycle event, its primary, its aliases and the sessions it links to. */
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/workflow/merge.h"
 #include "verify/verify.h"
 

@@ -1,5 +1,5 @@
 /* The registry, the stages and the markers agree, and an adopted stage has no external data. */
-#include "evidenced/domain/external.h"
+#include "evidenced/domain/studies/external.h"
 #include "verify/verify.h"
 
 struct registry {

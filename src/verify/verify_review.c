@@ -1,7 +1,7 @@
 /* Screening outcomes, claims and pool entries, each against what it is derived from. */
-#include "evidenced/domain/claim.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/study_update.h"

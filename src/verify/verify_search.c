@@ -1,5 +1,5 @@
 /* Once the indexer has caught up, every study's search entry holds its current words. */
-#include "evidenced/domain/search.h"
+#include "evidenced/domain/studies/search.h"
 #include "verify/verify.h"
 
 static void search_read(struct evd_call *call, struct evd_verification *verification) {

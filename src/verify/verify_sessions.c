@@ -2,7 +2,7 @@
  * Sessions, a study's form at a time: the head points at its newest version, and the study's summary is what the heads
  * say. Drafts: each session has one, and it is a change of a version that is there.
  */
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"

@@ -2,7 +2,7 @@
  * Warns about different questions that share one answer, and about stages that depend on each other. The records are
  * consistent, so these are not findings.
  */
-#include "evidenced/domain/position.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/workflow/forms.h"
 #include "evidenced/workflow/study_update.h"
 #include "verify/verify.h"

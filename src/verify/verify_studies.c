@@ -1,9 +1,9 @@
 /*
  * Studies and their identities: each points at the other; whoever stands in a study's summary has a session.
  */
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/study_identity.h"
-#include "evidenced/domain/study_match.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/references/study_match.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/link.h"

@@ -1,5 +1,5 @@
 /* Tags belong to a study that is stored, and each has its name among those of its author. */
-#include "evidenced/domain/tag.h"
+#include "evidenced/domain/studies/tag.h"
 #include "verify/verify.h"
 
 struct tags {

@@ -3,8 +3,8 @@
  * that made it. Of the pins only those are followed that the base version does not have: the base was looked at too.
  */
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/domain/answer.h"
-#include "evidenced/domain/sharing.h"
+#include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/sharing.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
 #include "verify/verify.h"

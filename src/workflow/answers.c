@@ -1,6 +1,6 @@
 #include "evidenced/workflow/answers.h"
 
-#include "evidenced/domain/answer.h"
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
 

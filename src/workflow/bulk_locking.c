@@ -1,7 +1,7 @@
 #include "evidenced/workflow/bulk_locking.h"
 
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/study_update.h"
 
 const struct evd_lock_obstacle *evd_bulk_lock_obstacles(struct evd_call *call, const struct evd_study *const *studies,

@@ -1,6 +1,6 @@
 #include "evidenced/workflow/definition.h"
 
-#include "evidenced/domain/position.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/operation_view.h"

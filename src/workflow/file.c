@@ -1,6 +1,6 @@
 #include "evidenced/workflow/file.h"
 
-#include "evidenced/domain/file.h"
+#include "evidenced/domain/studies/file.h"
 
 enum { PIECE_CHUNKS = 4 };
 

@@ -4,7 +4,7 @@
  */
 #include "evidenced/workflow/flow_count.h"
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/screening_history.h"

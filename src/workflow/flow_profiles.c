@@ -1,6 +1,6 @@
 #include "evidenced/workflow/flow_profiles.h"
 
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/study_update.h"
 

@@ -1,7 +1,7 @@
 #include "evidenced/workflow/gold_state.h"
 
-#include "evidenced/domain/session.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/sessions/session.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/merge.h"

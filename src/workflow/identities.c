@@ -1,6 +1,6 @@
 #include "evidenced/workflow/identities.h"
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/search_queue.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 #include "evidenced/workflow/listing.h"
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 
 enum { CURSORS = EVD_PASSES * EVD_FEEDS, USUAL_CITATIONS = 8, KEYS_PER_FETCH = 2000 };

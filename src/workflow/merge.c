@@ -1,6 +1,6 @@
 #include "evidenced/workflow/merge.h"
 
-#include "evidenced/domain/merge.h"
+#include "evidenced/domain/references/merge.h"
 #include "evidenced/records/keys.h"
 
 static const struct evd_study *read_study(struct evd_call *call, evd_uuid id) {

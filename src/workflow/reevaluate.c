@@ -1,8 +1,8 @@
 /*
  * The sweep after a change of definitions: rewrites each study that was evaluated under older ones.
  */
-#include "evidenced/domain/claim.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/workflow/definition.h"
 
 void evd_change_head_read(struct evd_call *call, struct evd_phase_step *step) {

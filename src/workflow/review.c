@@ -1,8 +1,8 @@
 #include "evidenced/workflow/review.h"
 
-#include "evidenced/domain/claim.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/study_update.h"
 #include "evidenced/workflow/view.h"

@@ -1,9 +1,9 @@
 #include "evidenced/workflow/screening_history.h"
 
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/standing.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 

@@ -1,6 +1,6 @@
 #include "evidenced/workflow/search_queue.h"
 
-#include "evidenced/domain/search.h"
+#include "evidenced/domain/studies/search.h"
 #include "evidenced/records/list.h"
 
 struct evd_search_queue {

@@ -1,7 +1,7 @@
 #include "evidenced/workflow/secondary_identities.h"
 
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>

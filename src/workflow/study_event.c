@@ -1,6 +1,6 @@
 #include "evidenced/workflow/study_event.h"
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 
 void evd_study_event_write(struct evd_call *call, struct evd_study *study, struct evd_study_event event) {
     event.base.id = evd_study_event_id(study, ++study->event_count);

@@ -1,7 +1,7 @@
 #include "evidenced/workflow/study_rows.h"
 
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/studies/study.h"
 
 void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, size_t count) {
     *rows = (struct evd_study_rows){.call = call, .count = count};

@@ -1,8 +1,8 @@
 /* A reviewer's claims and unfinished sessions: their limit, and their release when the reviewer is removed. */
 #include "evidenced/workflow/workload.h"
 
-#include "evidenced/domain/claim.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/merge.h"

@@ -4,8 +4,8 @@
 #include "../support/reconciling.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/external.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/studies/external.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"

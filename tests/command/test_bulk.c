@@ -4,7 +4,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/study_patch.h"
+#include "evidenced/domain/studies/study_patch.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/reader.h"

@@ -5,8 +5,8 @@
 #include "../support/reconciling.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/summary.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/runtime/job.h"
 
 #define MUST(command, who, body) ck_assert_int_eq(reconciling_ask(&run, command, who, body), EVD_OK)

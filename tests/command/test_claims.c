@@ -8,7 +8,7 @@
 #include "../support/scripted_store.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/admission.h"
+#include "evidenced/domain/stages/admission.h"
 #include "evidenced/runtime/job.h"
 
 static struct house house;

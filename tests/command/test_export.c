@@ -6,7 +6,7 @@
 #include "../support/review.h"
 
 #include "evidenced/base/sha256.h"
-#include "evidenced/domain/pins.h"
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/keys.h"
 
 static struct house house;

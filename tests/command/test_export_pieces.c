@@ -8,7 +8,7 @@
 #include "../support/scripted_store.h"
 
 #include "evidenced/base/sha256.h"
-#include "evidenced/domain/pins.h"
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/keys.h"
 
 static struct house house;

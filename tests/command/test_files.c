@@ -3,7 +3,7 @@
 #include "../support/scripted_store.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/file.h"
+#include "evidenced/domain/studies/file.h"
 
 enum { CHUNKS = 20, SIZE_BYTES = CHUNKS * EVD_LIMIT_FILE_CHUNK_BYTES - 7, HOUR_MS = 3600 * 1000 };
 

@@ -6,7 +6,7 @@
 #include "../support/scripted_store.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/runtime/job.h"
 
 #define EXPECT(code, command, who, body)                                                                               \

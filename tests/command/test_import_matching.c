@@ -4,8 +4,8 @@
 #include "../support/scripted_store.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/study_fields.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
 

@@ -5,7 +5,7 @@
 #include "../support/reconciling.h"
 #include "../support/scripted_store.h"
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 
 #define EXPECT(code, command, who, body)                                                                               \
     ck_assert_int_eq(reconciling_ask(&run, &evd_command_##command, (who), (body)), EVD_##code)

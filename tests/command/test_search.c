@@ -4,7 +4,7 @@
 #include "evidenced/workflow/indexing.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/search.h"
+#include "evidenced/domain/studies/search.h"
 #include "evidenced/runtime/job.h"
 
 extern const struct evd_command evd_command_apply_import_batch;

@@ -5,7 +5,7 @@
 #include "../support/extraction.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/domain/answer.h"
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/keys.h"
 
 static struct house house;

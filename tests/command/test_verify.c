@@ -8,8 +8,8 @@
 #include "../support/review.h"
 #include "../support/typist.h"
 
-#include "evidenced/domain/pins.h"
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/store/adapter.h"
 

@@ -1,9 +1,9 @@
 // The pure rules of the form builder and of filling a form in.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { add, move, nest, possibleContainers, possibleParents, remove, setKind, withFinalIds } from '../../web/src/builder/edit.js';
-import { readNumber } from '../../web/src/form/numbers.js';
-import { FormTree } from '../../web/src/form/tree.js';
+import { add, move, nest, possibleContainers, possibleParents, remove, setKind, withFinalIds } from '../../web/src/forms/edit.js';
+import { readNumber } from '../../web/src/extraction/numbers.js';
+import { FormTree } from '../../web/src/extraction/tree.js';
 
 const plain = (value: unknown) => JSON.parse(JSON.stringify(value));
 const ids = (questions: any[]) => questions.map(({ id, section }) => (section ? `[${section}] ${id}` : id)).join(' ');

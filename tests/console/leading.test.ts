@@ -1,12 +1,12 @@
 // The rules behind a review lead's pages. Their stories are in full/.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { whyNotFinal } from '../../web/src/admin/not-final.js';
+import { whyNotFinal } from '../../web/src/prisma/not-final.js';
 import { failureOf } from '../../web/src/api.js';
-import { actionOf } from '../../web/src/audit/entries.js';
-import { rayyanNames } from '../../web/src/leading/file-options.js';
-import { gapsOf } from '../../web/src/leading/gaps.js';
-import { remedyOf } from '../../web/src/leading/refusals.js';
+import { actionOf } from '../../web/src/settings/entries.js';
+import { rayyanNames } from '../../web/src/import/file-options.js';
+import { gapsOf } from '../../web/src/exports/gaps.js';
+import { remedyOf } from '../../web/src/refusals.js';
 
 test('a refusal leads to the first page that the user may open', () => {
   const pathFor = (refusal: Parameters<typeof remedyOf>[0], role: string) => remedyOf(refusal, (...roles) => roles.some(one => one === role))?.path;

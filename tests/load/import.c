@@ -4,8 +4,8 @@
  */
 #include "inside.h"
 
-#include "evidenced/domain/study_fields.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/records/bson.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* The statistics and the inbox of the workflow scenario, recomputed from the records that they describe. */
 #include "oracle.h"
 
-#include "evidenced/domain/progress.h"
+#include "evidenced/domain/stages/progress.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 

@@ -1,7 +1,7 @@
 /* Gold in the workflow scenario, recomputed from the sessions without the product's rules. */
 #include "oracle.h"
 
-#include "evidenced/domain/answer.h"
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/list.h"
 
 const struct evd_gold_task *sim_task_of(const struct evd_study *study) {

@@ -7,7 +7,7 @@
 #include "oracle.h"
 
 #include "commands/gold/views.h"
-#include "evidenced/domain/answer.h"
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/tasks.h"
 

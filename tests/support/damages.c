@@ -2,8 +2,8 @@
 
 #include "behind.h"
 
-#include "evidenced/domain/pins.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/keys.h"
 
 static struct damaged damaged;

@@ -6,7 +6,7 @@
 #include "imports.h"
 #include "publishing.h"
 
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
 
 #define SOME_ID    "'11111111-1111-4111-8111-111111111111'"
 #define VOTE       "'profileVersion':1,'decision':'include'"

@@ -1,6 +1,6 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
-import { sentenceOf } from './leading/refusals';
+import { sentenceOf } from './refusals';
 
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
 

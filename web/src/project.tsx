@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from './api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from './context';
-import { useInbox } from './review/inbox';
+import { useInbox } from './inbox/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
 import { UnsentVotes } from './screening/unsent-votes';
 import { Badge, Card, Empty, Loaded, Note, Page } from './ui/layout';

@@ -1,12 +1,12 @@
 // Choosing, creating and joining a project.
 import { useRef, useState } from 'preact/hooks';
 import { NameField, saveName, type User } from './account';
-import { ROLES } from './admin/team';
-import { applyTemplate } from './admin/template';
+import { ROLES } from './team/team';
+import { applyTemplate } from './stages/template';
 import { ok, ProjectApi } from './api';
 import { projectLink } from './context';
-import type { TeamSize } from './leading/team-size';
-import { TeamSizePicker } from './leading/team-size-picker';
+import type { TeamSize } from './stages/team-size';
+import { TeamSizePicker } from './stages/team-size-picker';
 import { Choice, Field, Form, textOf } from './ui/controls';
 import { useNavigate } from './ui/hooks';
 import { Badge, Card, Page, PagedList } from './ui/layout';

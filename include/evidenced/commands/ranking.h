@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_COMMANDS_RANKING_H
 #define EVIDENCED_COMMANDS_RANKING_H
 
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
 #include "evidenced/runtime/command.h"
 
 enum { EVD_RANKING_PAGE = 250 };

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_EFFECTS_MAILER_H
 #define EVIDENCED_EFFECTS_MAILER_H
 
-#include "evidenced/domain/notice.h"
+#include "evidenced/domain/people/notice.h"
 #include "evidenced/effects/dispatch.h"
 
 struct evd_clock;

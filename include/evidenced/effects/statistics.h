@@ -7,8 +7,8 @@
 #ifndef EVIDENCED_EFFECTS_STATISTICS_H
 #define EVIDENCED_EFFECTS_STATISTICS_H
 
-#include "evidenced/domain/admission.h"
-#include "evidenced/domain/progress.h"
+#include "evidenced/domain/stages/admission.h"
+#include "evidenced/domain/stages/progress.h"
 #include "evidenced/runtime/call.h"
 
 enum {

@@ -3,7 +3,7 @@
 #define EVIDENCED_FORMATS_BIAS_WRITE_H
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/bias_table.h"
+#include "evidenced/domain/results/bias_table.h"
 
 /* Complete rows only, each under the name to print. */
 struct evd_bias_figure {

@@ -8,8 +8,8 @@
 #ifndef EVIDENCED_RANKING_MODEL_H
 #define EVIDENCED_RANKING_MODEL_H
 
-#include "evidenced/domain/ranking.h"
-#include "evidenced/domain/ranking_terms.h"
+#include "evidenced/domain/screening/ranking.h"
+#include "evidenced/domain/screening/ranking_terms.h"
 
 struct evd_model;
 

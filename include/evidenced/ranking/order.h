@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_RANKING_ORDER_H
 #define EVIDENCED_RANKING_ORDER_H
 
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
 
 struct evd_order;
 

@@ -27,7 +27,7 @@ evd_uuid evd_form_session_id(evd_uuid project, evd_uuid study, evd_uuid form, ev
  * what it lost to something else: whoever still shows the lost one is told that it is not there. */
 evd_uuid evd_session_version_id(evd_uuid session, int64_t seq, evd_uuid command_id);
 
-/** An author's head at a context (see domain/answer.h) of a study. */
+/** An author's head at a context (see domain/forms/answer.h) of a study. */
 evd_uuid evd_author_head_id(evd_uuid project, evd_uuid study, evd_uuid author, evd_uuid context);
 evd_uuid evd_revision_id(evd_uuid head, int64_t seq, evd_uuid command_id);
 

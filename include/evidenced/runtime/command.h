@@ -15,8 +15,8 @@
 #ifndef EVIDENCED_RUNTIME_COMMAND_H
 #define EVIDENCED_RUNTIME_COMMAND_H
 
-#include "evidenced/domain/authority.h"
 #include "evidenced/domain/outcome.h"
+#include "evidenced/domain/people/authority.h"
 #include "evidenced/records/dictionary.h"
 #include "evidenced/runtime/locking.h"
 #include "evidenced/runtime/parameter.h"

@@ -8,7 +8,7 @@
 #ifndef EVIDENCED_RUNTIME_READER_H
 #define EVIDENCED_RUNTIME_READER_H
 
-#include "evidenced/domain/definition.h"
+#include "evidenced/domain/forms/definition.h"
 #include "evidenced/runtime/call.h"
 
 /**

@@ -4,7 +4,7 @@
 #ifndef EVIDENCED_WORKFLOW_FORMS_H
 #define EVIDENCED_WORKFLOW_FORMS_H
 
-#include "evidenced/domain/sharing.h"
+#include "evidenced/domain/forms/sharing.h"
 #include "evidenced/runtime/call.h"
 
 /** In the order of their names, in the attempt's arena. Fetches. */

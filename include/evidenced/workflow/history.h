@@ -2,8 +2,8 @@
 #ifndef EVIDENCED_WORKFLOW_HISTORY_H
 #define EVIDENCED_WORKFLOW_HISTORY_H
 
-#include "evidenced/domain/form_history.h"
-#include "evidenced/domain/position.h"
+#include "evidenced/domain/forms/form_history.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/runtime/reader.h"
 
 /** The last record up to the stamp, or NULL. `scan` fixes all paths of its index but the last, a rising number. */

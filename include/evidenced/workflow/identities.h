@@ -7,7 +7,7 @@
 #ifndef EVIDENCED_WORKFLOW_IDENTITIES_H
 #define EVIDENCED_WORKFLOW_IDENTITIES_H
 
-#include "evidenced/domain/study_match.h"
+#include "evidenced/domain/references/study_match.h"
 #include "evidenced/workflow/outcomes.h"
 
 struct evd_identities {

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_LINK_H
 #define EVIDENCED_WORKFLOW_LINK_H
 
-#include "evidenced/domain/link.h"
+#include "evidenced/domain/studies/link.h"
 #include "evidenced/runtime/reader.h"
 
 struct evd_study_reports {

@@ -9,7 +9,7 @@
 #ifndef EVIDENCED_WORKFLOW_LISTING_H
 #define EVIDENCED_WORKFLOW_LISTING_H
 
-#include "evidenced/domain/listing.h"
+#include "evidenced/domain/studies/listing.h"
 #include "evidenced/runtime/reader.h"
 
 enum evd_feed { EVD_FEED_STUDIES, EVD_FEED_TAGS, EVD_FEED_CITATIONS };

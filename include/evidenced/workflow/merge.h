@@ -5,7 +5,7 @@
 #ifndef EVIDENCED_WORKFLOW_MERGE_H
 #define EVIDENCED_WORKFLOW_MERGE_H
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/runtime/reader.h"
 
 /** The study at the end of this one's chain of merges, which may be itself. NULL for NULL or a broken chain. */

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_POOL_RECORDS_H
 #define EVIDENCED_WORKFLOW_POOL_RECORDS_H
 
-#include "evidenced/domain/pool_history.h"
+#include "evidenced/domain/stages/pool_history.h"
 #include "evidenced/workflow/study_update.h"
 
 enum { EVD_POOL_RECORDS = 4000 }; /* of each kind */

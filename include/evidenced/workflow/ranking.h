@@ -6,7 +6,7 @@
 #ifndef EVIDENCED_WORKFLOW_RANKING_H
 #define EVIDENCED_WORKFLOW_RANKING_H
 
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
 #include "evidenced/runtime/reader.h"
 
 /** In derive. before: NULL for a new study. */

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_REVIEW_H
 #define EVIDENCED_WORKFLOW_REVIEW_H
 
-#include "evidenced/domain/blinding.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/runtime/call.h"
 #include "evidenced/workflow/views.h"
 
@@ -17,7 +17,8 @@ size_t evd_claimed_studies_read(struct evd_call *call, const struct evd_reviewer
 struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd_study *study,
                                          const struct evd_claim *claim);
 
-/** Read phase: the workflow for the rules of domain/blinding.h, or NULL when no vote on the study blinds the caller. */
+/** Read phase: the workflow for the rules of domain/screening/blinding.h, or NULL when no vote on the study blinds the
+ * caller. */
 const struct evd_workflow *evd_blinding_read(struct evd_call *call, const struct evd_study *study);
 
 /** evd_form_work_is_visible for the caller. */

@@ -8,7 +8,7 @@
 #ifndef EVIDENCED_WORKFLOW_REVISIONS_H
 #define EVIDENCED_WORKFLOW_REVISIONS_H
 
-#include "evidenced/domain/pin_map.h"
+#include "evidenced/domain/sessions/pin_map.h"
 #include "evidenced/runtime/call.h"
 
 /* Revisions that were named and not yet fetched. Starts zeroed. */

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_SCREENING_HISTORY_H
 #define EVIDENCED_WORKFLOW_SCREENING_HISTORY_H
 
-#include "evidenced/domain/kappa.h"
+#include "evidenced/domain/screening/kappa.h"
 #include "evidenced/workflow/history.h"
 
 /** The profile with the version and policy of that time, and its current name. NULL if there is no such profile. */

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_SETTINGS_H
 #define EVIDENCED_WORKFLOW_SETTINGS_H
 
-#include "evidenced/domain/admission.h"
+#include "evidenced/domain/stages/admission.h"
 #include "evidenced/runtime/call.h"
 
 /** NotFound (for NULL rules), Fenced, StageCompleted or StaleBase. */

@@ -5,7 +5,7 @@
 #ifndef EVIDENCED_WORKFLOW_STUDY_UPDATE_H
 #define EVIDENCED_WORKFLOW_STUDY_UPDATE_H
 
-#include "evidenced/domain/admission.h"
+#include "evidenced/domain/stages/admission.h"
 #include "evidenced/runtime/call.h"
 
 /* Stages of a project that get pool entries, which bounds the writes per study. Further stages scan the studies. */

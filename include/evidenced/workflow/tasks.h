@@ -2,8 +2,8 @@
 #ifndef EVIDENCED_WORKFLOW_TASKS_H
 #define EVIDENCED_WORKFLOW_TASKS_H
 
-#include "evidenced/domain/comparison.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/comparison.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/workflow/study_update.h"
 

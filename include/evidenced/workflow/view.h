@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_VIEW_H
 #define EVIDENCED_WORKFLOW_VIEW_H
 
-#include "evidenced/domain/pins.h"
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/workflow/page.h"
 #include "evidenced/workflow/views.h"

@@ -3,7 +3,7 @@
 #define EVIDENCED_SRC_COMMANDS_ADOPTION_ADOPTION_H
 
 #include "commands/support.h"
-#include "evidenced/domain/external.h"
+#include "evidenced/domain/studies/external.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/definition.h"
 

@@ -1,7 +1,7 @@
 #include "commands/adoption/columns.h"
 
 #include "commands/import/import_file.h"
-#include "evidenced/domain/cell.h"
+#include "evidenced/domain/forms/cell.h"
 
 enum { MAPPINGS = EVD_LIMIT_STUDY_LABELS }; /* mapped tags are read as labels */
 

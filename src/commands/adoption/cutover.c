@@ -7,7 +7,7 @@
  * Evidence is append-only, so none is written before the commit, and nothing after the commit can be refused.
  */
 #include "commands/adoption/adoption.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"

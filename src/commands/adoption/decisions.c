@@ -1,7 +1,7 @@
 /* External decisions become votes, and the other tool's ids become searchable records. */
 #include "commands/adoption/adoption.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
 
 struct evd_adoption_problem *evd_adoption_problem_new(const struct evd_adoption *adoption, enum evd_error_code code,

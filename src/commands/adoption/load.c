@@ -5,7 +5,7 @@
  * would.
  */
 #include "commands/adoption/source.h"
-#include "evidenced/domain/cell.h"
+#include "evidenced/domain/forms/cell.h"
 #include "evidenced/formats/screening_notes.h"
 #include "evidenced/formats/spreadsheet.h"
 #include "evidenced/records/bson.h"

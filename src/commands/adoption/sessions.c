@@ -1,8 +1,8 @@
 /* A reviewer's external answers become the first version of their session. */
 #include "commands/adoption/adoption.h"
-#include "evidenced/domain/sharing.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/forms/sharing.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
 

@@ -1,7 +1,7 @@
 #include "commands/adoption/source.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/cell.h"
+#include "evidenced/domain/forms/cell.h"
 
 bool evd_load_is_known(const void *context, struct evd_text name) {
     const struct evd_call *call = context;

@@ -1,6 +1,6 @@
 /* The ownership registry, the ledger of external writes, and the other tool's ids. */
 #include "commands/support.h"
-#include "evidenced/domain/external.h"
+#include "evidenced/domain/studies/external.h"
 
 static const struct evd_parameter id_parameter = {.name = "externalId", .max = EVD_LIMIT_NAME_BYTES};
 

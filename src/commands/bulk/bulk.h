@@ -8,8 +8,8 @@
 #define EVIDENCED_SRC_COMMANDS_BULK_BULK_H
 
 #include "commands/support.h"
-#include "evidenced/domain/external.h"
-#include "evidenced/domain/study_patch.h"
+#include "evidenced/domain/studies/external.h"
+#include "evidenced/domain/studies/study_patch.h"
 #include "evidenced/workflow/bulk_locking.h"
 #include "evidenced/workflow/identities.h"
 

@@ -3,7 +3,7 @@
  * studies of a swap hold the same identifier.
  */
 #include "commands/bulk/bulk.h"
-#include "evidenced/domain/identity_holder.h"
+#include "evidenced/domain/references/identity_holder.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 

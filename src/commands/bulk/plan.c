@@ -1,9 +1,9 @@
 /* Planning: fold the file's rows, or the before-images of the update to undo, into one change per study. */
 #include "commands/bulk/bulk.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/external.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/title.h"
+#include "evidenced/domain/references/title.h"
+#include "evidenced/domain/studies/external.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/csv_write.h"
 #include "evidenced/formats/spreadsheet.h"
 #include "evidenced/records/keys.h"

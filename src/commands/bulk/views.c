@@ -1,8 +1,8 @@
 /* The row report of a bulk update. */
 #include "commands/support.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/external.h"
-#include "evidenced/domain/study_fields.h"
+#include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/studies/external.h"
 #include "evidenced/records/json.h"
 
 static struct evd_text field_text(struct evd_arena *arena, const struct evd_study_row *values, size_t field) {

@@ -1,6 +1,6 @@
 /* Batches, which open studies to every reviewer of a stage, and grants, which open them to one. */
 #include "commands/claim/claim.h"
-#include "evidenced/domain/position.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/operation/phase.h"
 
 enum { SCAN_PAGE = 250, MOST_SCANNED = 2000, STEP_STUDIES = 200 };

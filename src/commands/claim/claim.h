@@ -3,9 +3,9 @@
 #define EVIDENCED_SRC_COMMANDS_CLAIM_H
 
 #include "commands/support.h"
-#include "evidenced/domain/claim.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/review.h"

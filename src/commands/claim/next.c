@@ -7,8 +7,8 @@
  */
 #include "commands/claim/claim.h"
 #include "commands/claim/ranked.h"
-#include "evidenced/domain/standing.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/sessions/standing.h"
 
 /* One call's work, in pool entries read. */
 enum { BUDGET = 16384, STUDY_COST = 16, CANDIDATE_COST = 256, FIRST_PAGE = 4, LARGEST_PAGE = 256 };

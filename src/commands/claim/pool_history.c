@@ -1,6 +1,6 @@
 /* A study's entries to and exits from a stage's pool, derived on request so that no command has to record them. */
 #include "commands/support.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/pool_records.h"
 
 struct history {

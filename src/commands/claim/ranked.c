@@ -1,6 +1,6 @@
 #include "commands/claim/ranked.h"
 
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
 
 enum { FIRST_PAGE = 4, LARGEST_PAGE = 64, SPREAD = 16 };
 

@@ -1,9 +1,9 @@
 /* Who works on what: a stage's claims, the caller's work list, and the pool ledger. */
 #include "commands/support.h"
-#include "evidenced/domain/draft.h"
-#include "evidenced/domain/standing.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/sessions/draft.h"
+#include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/merge.h"

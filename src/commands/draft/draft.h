@@ -6,7 +6,7 @@
 
 #include "commands/support.h"
 #include "evidenced/base/sha256.h"
-#include "evidenced/domain/draft.h"
+#include "evidenced/domain/sessions/draft.h"
 #include "evidenced/workflow/merge.h"
 
 #define EVD_DRAFT_PATH "/v1/projects/{project}/studies/{study}/forms/{form}/session/draft"

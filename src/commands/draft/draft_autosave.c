@@ -6,7 +6,7 @@
  */
 #include "commands/draft/draft.h"
 #include "evidenced/commands/table.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 

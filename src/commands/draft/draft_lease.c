@@ -5,7 +5,7 @@
  */
 #include "commands/draft/draft.h"
 #include "evidenced/commands/table.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 

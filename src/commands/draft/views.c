@@ -2,7 +2,7 @@
  * Drafts: one's own and its copies, with what is in them; for administrators, that there is one and who holds it.
  */
 #include "commands/draft/draft.h"
-#include "evidenced/domain/draft.h"
+#include "evidenced/domain/sessions/draft.h"
 
 struct get_draft {
     const struct evd_session_draft *draft;

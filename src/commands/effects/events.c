@@ -4,9 +4,9 @@
  */
 #include "commands/support.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/review.h"

@@ -1,6 +1,6 @@
 /* The caller's notices in a project, newest first. */
 #include "commands/support.h"
-#include "evidenced/domain/notice.h"
+#include "evidenced/domain/people/notice.h"
 #include "evidenced/effects/notice.h"
 
 static const struct evd_parameter only_unread = {.name = "unread", .kind = EVD_PARAMETER_FLAG};

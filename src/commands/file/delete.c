@@ -1,6 +1,6 @@
 /* Deleting a file, and the job that frees contents without one: those of deleted files and of abandoned uploads. */
 #include "commands/support.h"
-#include "evidenced/domain/file.h"
+#include "evidenced/domain/studies/file.h"
 
 enum { SWEEP_CHUNKS = 16, SWEEP_PERIOD_MS = 2000, SWEEP_IDLE_ROUNDS = 300 };
 

@@ -3,9 +3,9 @@
  * page in each run, and then a page of the results in each run. Only the last run sends anything.
  */
 #include "commands/support.h"
-#include "evidenced/domain/file.h"
-#include "evidenced/domain/file_match.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/file.h"
+#include "evidenced/domain/studies/file_match.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/merge.h"
 
 enum { RESULT_PAGE = 50 };

@@ -1,7 +1,7 @@
 /* The studies that need a full text and have no report: as a list, and as RIS for a reference manager. */
 #include "commands/support.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/file.h"
+#include "evidenced/domain/studies/file.h"
 #include "evidenced/formats/reference_write.h"
 #include "evidenced/workflow/study_update.h"
 

@@ -3,8 +3,8 @@
  * attaches the content to the study. Until then nobody sees it, and any upload of the same bytes continues it.
  */
 #include "commands/support.h"
-#include "evidenced/domain/file.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/file.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/runtime/body.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"

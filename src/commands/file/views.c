@@ -1,7 +1,7 @@
 /* A study's files, the bytes of one, and the space that a project uses. */
 #include "commands/support.h"
-#include "evidenced/domain/file.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/file.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/file.h"
 #include "evidenced/workflow/link.h"
 

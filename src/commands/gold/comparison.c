@@ -1,8 +1,8 @@
 /* A task's candidates, side by side. */
 #include "commands/gold/views.h"
-#include "evidenced/domain/standing.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/answers.h"

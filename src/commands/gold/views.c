@@ -1,8 +1,8 @@
 /* Gold snapshots, and the queues of tasks, requested reviews and queries. */
 #include "commands/gold/views.h"
 
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/gold_state.h"
 
 static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};

@@ -3,8 +3,8 @@
 #define EVIDENCED_SRC_COMMANDS_GOLD_VIEWS_H
 
 #include "commands/support.h"
-#include "evidenced/domain/comparison.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/comparison.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/workflow/tasks.h"
 

@@ -1,8 +1,8 @@
 /* The records that were imported for one study, oldest first. */
 #include "commands/import/citations.h"
 
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/study_fields.h"
+#include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/studies/study.h"
 
 struct evd_texts evd_view_field_names(struct evd_call *call, int64_t fields) {
     struct evd_texts names = {.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_text, EVD_STUDY_FIELDS)};

@@ -4,7 +4,7 @@
 
 #include "commands/support.h"
 
-/** The names of a set of study fields (domain/study_fields.h), in the attempt's arena. */
+/** The names of a set of study fields (domain/references/study_fields.h), in the attempt's arena. */
 struct evd_texts evd_view_field_names(struct evd_call *call, int64_t fields);
 
 #endif

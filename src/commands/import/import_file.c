@@ -2,7 +2,7 @@
 #include "evidenced/runtime/pacing.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/study_fields.h"
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 

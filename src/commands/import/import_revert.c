@@ -5,7 +5,7 @@
  * The citation that added a study is never deleted: it stays with the study, which may be restored.
  */
 #include "commands/import/import.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 
 enum { OTHER_CITATIONS = 16 }; /* read per study, besides those of the batch */
 

@@ -8,7 +8,7 @@
  * first: take away, wait, look again.
  */
 #include "commands/import/import.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/operation_view.h"

@@ -1,8 +1,8 @@
 /* Linking a report to the main report of its study, and undoing that. */
-#include "evidenced/domain/link.h"
+#include "evidenced/domain/studies/link.h"
 
 #include "commands/support.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/study_update.h"

@@ -1,8 +1,8 @@
 /* The reports of one study, and records that share a trial registration number. */
 #include "commands/support.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/link.h"
 #include "evidenced/workflow/study_update.h"

@@ -3,7 +3,7 @@
  * submits a request to the coordinator. Only an acquisition can write: the first one of a process obtains an
  * incarnation, and one that follows an unclean handoff stores its token in the study (the recovery barrier).
  */
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "homes.h"
 
 enum { DEFAULT_LEASE_MS = 15000 };

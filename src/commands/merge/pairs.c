@@ -1,5 +1,5 @@
 #include "commands/merge/transition.h"
-#include "evidenced/domain/duplicate.h"
+#include "evidenced/domain/references/duplicate.h"
 
 static evd_uuid member_at(const struct evd_study *study, size_t at) {
     return at == 0 ? study->base.id : study->aliases.items[at - 1];

@@ -6,7 +6,7 @@
  */
 #include "commands/merge/transition.h"
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/domain/duplicate_index.h"
+#include "evidenced/domain/references/duplicate_index.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
 

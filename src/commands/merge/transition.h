@@ -6,7 +6,7 @@
 #define EVIDENCED_SRC_COMMANDS_MERGE_TRANSITION_H
 
 #include "commands/support.h"
-#include "evidenced/domain/merge.h"
+#include "evidenced/domain/references/merge.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/identities.h"
 

@@ -1,8 +1,8 @@
 /* The lifecycle ledger and the duplicate queue. */
 #include "commands/support.h"
-#include "evidenced/domain/duplicate.h"
-#include "evidenced/domain/merge.h"
-#include "evidenced/domain/study_fields.h"
+#include "evidenced/domain/references/duplicate.h"
+#include "evidenced/domain/references/merge.h"
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/workflow/merge.h"
 
 static void show_event(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {

@@ -7,7 +7,7 @@
 #define EVIDENCED_SRC_COMMANDS_PERSON_ACCOUNT_H
 
 #include "commands/support.h"
-#include "evidenced/domain/account.h"
+#include "evidenced/domain/people/account.h"
 #include "evidenced/effects/sign_in.h"
 
 #define EVD_ACCOUNT_COMMAND(command_name, verb, route)                                                                 \

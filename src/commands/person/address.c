@@ -1,7 +1,7 @@
 /* The address that sign-in links are mailed to: setting, confirming and removing it, and requesting a link. */
 #include "commands/person/account.h"
 #include "evidenced/commands/sign_in.h"
-#include "evidenced/domain/notice.h"
+#include "evidenced/domain/people/notice.h"
 #include "evidenced/runtime/job.h"
 
 #include <assert.h>

@@ -1,5 +1,5 @@
 /* Invitations. The client generates the secret, so a retry is safe and no stored receipt contains it. */
-#include "evidenced/domain/invitation.h"
+#include "evidenced/domain/people/invitation.h"
 #include "commands/person/account.h"
 #include "commands/person/views.h"
 #include "commands/project/members.h"

@@ -1,6 +1,6 @@
 /* A person's name, mail preference and erasure. None uses the ledger, whose receipts could not be erased. */
 #include "commands/person/account.h"
-#include "evidenced/domain/notice.h"
+#include "evidenced/domain/people/notice.h"
 
 #define OF_CALLER .outside = true, .uses_profile = true, .read = caller_read
 #define PUT_PERSON                                                                                                     \

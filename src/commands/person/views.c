@@ -1,7 +1,7 @@
 #include "commands/person/views.h"
 
 #include "commands/support.h"
-#include "evidenced/domain/invitation.h"
+#include "evidenced/domain/people/invitation.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/discontinuity.h"
 

@@ -3,7 +3,7 @@
 
 #include "commands/support.h"
 
-/** Borrows the invitation's roles. `inviter` as in domain/invitation.h. */
+/** Borrows the invitation's roles. `inviter` as in domain/people/invitation.h. */
 struct evd_invitation_view evd_invitation_view_of(const struct evd_invitation *invitation,
                                                   const struct evd_membership *inviter, int64_t restored_ms,
                                                   int64_t now_ms);

@@ -2,7 +2,7 @@
  * Creating a form and editing its draft. A stored draft is always a valid definition.
  */
 #include "commands/support.h"
-#include "evidenced/domain/definition.h"
+#include "evidenced/domain/forms/definition.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/definition.h"
 

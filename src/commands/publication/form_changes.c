@@ -2,7 +2,7 @@
  * The differences between two versions of a form, or between a version and the draft.
  */
 #include "commands/support.h"
-#include "evidenced/domain/form_change.h"
+#include "evidenced/domain/forms/form_change.h"
 #include "evidenced/records/keys.h"
 
 static const struct evd_parameter from_version = {

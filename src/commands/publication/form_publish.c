@@ -2,7 +2,7 @@
  * PublishForm: the draft becomes the form's next version.
  */
 #include "commands/publication/publication.h"
-#include "evidenced/domain/form_change.h"
+#include "evidenced/domain/forms/form_change.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/forms.h"
 

@@ -2,7 +2,7 @@
  * Forms and their published versions.
  */
 #include "commands/support.h"
-#include "evidenced/domain/definition.h"
+#include "evidenced/domain/forms/definition.h"
 #include "evidenced/records/keys.h"
 
 static struct evd_form_view view_of(const struct evd_call *call, const struct evd_form *form) {

@@ -4,9 +4,9 @@
  * Gold keeps the removed option too, and its task is reopened.
  */
 #include "commands/publication/publication.h"
-#include "evidenced/domain/answer.h"
-#include "evidenced/domain/form_change.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/form_change.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
 

@@ -3,7 +3,7 @@
  * once; the revision's own sweep covers the studies behind it.
  */
 #include "commands/publication/publication.h"
-#include "evidenced/domain/standing.h"
+#include "evidenced/domain/sessions/standing.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 

@@ -6,8 +6,8 @@
  * still hold, without comparing clocks.
  */
 #include "commands/publication/publication.h"
-#include "evidenced/domain/draft.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/draft.h"
 #include "evidenced/records/keys.h"
 
 /* Editing the draft and previewing again both change the head's version. */

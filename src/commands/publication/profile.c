@@ -2,7 +2,7 @@
  * PublishProfile: a screening profile's draft becomes its next version.
  */
 #include "commands/publication/publication.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
 
 static void publish_read(struct evd_call *call) {

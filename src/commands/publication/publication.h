@@ -5,7 +5,7 @@
 #define EVIDENCED_SRC_COMMANDS_PUBLICATION_H
 
 #include "commands/support.h"
-#include "evidenced/domain/sharing.h"
+#include "evidenced/domain/forms/sharing.h"
 #include "evidenced/workflow/definition.h"
 
 #define EVD_PUBLICATION_OUTCOMES                                                                                       \

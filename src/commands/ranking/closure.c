@@ -3,7 +3,7 @@
  * exports of earlier times follow it as they follow any setting, and no study is written.
  */
 #include "commands/support.h"
-#include "evidenced/domain/stopping.h"
+#include "evidenced/domain/screening/stopping.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/definition.h"

@@ -1,7 +1,7 @@
 /* What the trainer reads and writes. */
 #include "commands/support.h"
 #include "evidenced/commands/ranking.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/study_update.h"

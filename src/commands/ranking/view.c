@@ -1,6 +1,6 @@
 /* A stage's ranking, for administrators: the labels, the curve and the stopping test. */
 #include "commands/support.h"
-#include "evidenced/domain/stopping.h"
+#include "evidenced/domain/screening/stopping.h"
 #include "evidenced/workflow/outcomes.h"
 #include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/study_update.h"

@@ -6,7 +6,7 @@
 #define EVIDENCED_SRC_COMMANDS_REPORT_AGREEMENT_H
 
 #include "commands/support.h"
-#include "evidenced/domain/kappa.h"
+#include "evidenced/domain/screening/kappa.h"
 
 enum { EVD_AGREEMENT_PAGE = 100 };
 

@@ -1,8 +1,8 @@
 /* Agreement between the independent answers to each question of a form, aligned as for reconciliation. */
 #include "commands/report/agreement.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/history.h"

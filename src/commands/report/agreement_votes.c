@@ -1,7 +1,7 @@
 /* Agreement between the independent votes of a screening profile. */
 #include "commands/report/agreement.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/study_update.h"
 

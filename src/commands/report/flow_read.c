@@ -1,6 +1,6 @@
 /* The read and refuse hooks of the views and commands that count the PRISMA flow. */
 #include "commands/report/report.h"
-#include "evidenced/domain/as_of.h"
+#include "evidenced/domain/results/as_of.h"
 
 const struct evd_parameter evd_parameter_flow_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
 

@@ -2,7 +2,7 @@
 #include "commands/report/report.h"
 
 #include "commands/support.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"

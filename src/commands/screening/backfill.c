@@ -1,7 +1,7 @@
 /* Stores the right outcome where 0.2.0 left a tie Pending, or voided an adjudication when the mode changed. */
 #include "commands/support.h"
-#include "evidenced/domain/claim.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/claim.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/workflow/study_update.h"
 

@@ -1,9 +1,9 @@
 /* Screening decisions: a vote or its correction, alone or with a completed form, its withdrawal, and an adjudication.
  */
 #include "commands/session/session.h"
-#include "evidenced/domain/blinding.h"
-#include "evidenced/domain/ranking.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/ranking.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/workflow/study_event.h"
 
 struct deciding {

@@ -1,8 +1,8 @@
 /* The caller's current votes in a stage, newest first. */
 #include "commands/screening/views.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 

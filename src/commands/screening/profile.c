@@ -1,6 +1,6 @@
 /* Screening profiles: creation and the draft. */
 #include "commands/support.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
 
 #define PROFILE_COMMAND(command_name, tail, request_type)                                                              \

@@ -1,6 +1,6 @@
 /* Screening profiles and their published versions. */
 #include "commands/support.h"
-#include "evidenced/domain/screening.h"
+#include "evidenced/domain/screening/screening.h"
 
 struct profiles {
     const struct evd_record *named;

@@ -1,12 +1,12 @@
 /* A study's votes and outcome, the outcome's history, and the conflicts that await adjudication. */
 #include "commands/screening/views.h"
 
-#include "evidenced/domain/blinding.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/quote.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/quote.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/study_update.h"
 
 enum { CONFLICT_PAGE = 100 };

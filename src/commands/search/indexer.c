@@ -1,5 +1,5 @@
 #include "commands/support.h"
-#include "evidenced/domain/search.h"
+#include "evidenced/domain/studies/search.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"

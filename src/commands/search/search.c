@@ -5,12 +5,12 @@
  * therefore finds every match in the id range it covers, and the search continues with the term that advances fastest.
  * Studies that still wait for the indexer are matched directly.
  */
-#include "evidenced/domain/search.h"
+#include "evidenced/domain/studies/search.h"
 #include "commands/search/search.h"
 #include "commands/support.h"
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/domain/study_fields.h"
-#include "evidenced/domain/study_identity.h"
+#include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/secondary_identities.h"
 

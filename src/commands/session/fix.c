@@ -3,8 +3,8 @@
  * the same author made of them. Domain page §2.
  */
 #include "commands/session/session.h"
-#include "evidenced/domain/session_size.h"
-#include "evidenced/domain/sharing.h"
+#include "evidenced/domain/forms/sharing.h"
+#include "evidenced/domain/sessions/session_size.h"
 #include "evidenced/records/keys.h"
 
 struct fix {

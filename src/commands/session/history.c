@@ -3,8 +3,8 @@
  * and what was done to drafts besides typing. A reviewer sees their own; who may see others, everybody's.
  */
 #include "commands/support.h"
-#include "evidenced/domain/session.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/sessions/session.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/review.h"
 
 /* Two kinds of records in one order, by stamp and then by id: each is read a page from the cursor on. */

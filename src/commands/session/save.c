@@ -6,8 +6,8 @@
 #include "commands/session/session.h"
 #include "commands/session/taken_back.h"
 #include "evidenced/commands/table.h"
-#include "evidenced/domain/session_size.h"
-#include "evidenced/domain/sharing.h"
+#include "evidenced/domain/forms/sharing.h"
+#include "evidenced/domain/sessions/session_size.h"
 #include "evidenced/records/keys.h"
 
 struct save {

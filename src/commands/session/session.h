@@ -9,10 +9,10 @@
 #include "commands/draft/draft.h"
 #include "commands/session/exposed.h"
 #include "evidenced/base/sha256.h"
-#include "evidenced/domain/answer.h"
-#include "evidenced/domain/external.h"
-#include "evidenced/domain/pins.h"
-#include "evidenced/domain/session.h"
+#include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/sessions/pins.h"
+#include "evidenced/domain/sessions/session.h"
+#include "evidenced/domain/studies/external.h"
 #include "evidenced/workflow/revisions.h"
 
 /* One answer the request changes. */

@@ -1,6 +1,6 @@
 #include "commands/session/session.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 

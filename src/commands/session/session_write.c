@@ -1,6 +1,6 @@
 #include "commands/session/session.h"
-#include "evidenced/domain/summary.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
 
 /* The new head of the session: made by the first version, replaced by later ones. */

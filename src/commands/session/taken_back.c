@@ -1,7 +1,7 @@
 #include "commands/session/taken_back.h"
 
-#include "evidenced/domain/answer.h"
-#include "evidenced/domain/sharing.h"
+#include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/sharing.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
 

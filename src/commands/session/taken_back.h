@@ -5,7 +5,7 @@
 #ifndef EVIDENCED_SRC_COMMANDS_TAKEN_BACK_H
 #define EVIDENCED_SRC_COMMANDS_TAKEN_BACK_H
 
-#include "evidenced/domain/pins.h"
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 

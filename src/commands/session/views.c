@@ -4,8 +4,8 @@
  */
 #include "commands/session/views.h"
 
-#include "evidenced/domain/exposure.h"
-#include "evidenced/domain/session.h"
+#include "evidenced/domain/sessions/exposure.h"
+#include "evidenced/domain/sessions/session.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/merge.h"

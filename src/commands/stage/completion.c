@@ -2,12 +2,12 @@
  * Stage completion: fence, drain, verify, then commit or revert. A dry run verifies without a fence.
  */
 #include "commands/support.h"
-#include "evidenced/domain/arrival.h"
-#include "evidenced/domain/draft.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/summary.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/draft.h"
+#include "evidenced/domain/stages/arrival.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"

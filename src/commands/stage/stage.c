@@ -2,8 +2,8 @@
  * A stage's settings: the first version, written with the stage, and later ones.
  */
 #include "commands/support.h"
-#include "evidenced/domain/position.h"
-#include "evidenced/domain/ranking.h"
+#include "evidenced/domain/screening/ranking.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"

@@ -3,8 +3,8 @@
  * other studies hold only when its title differs from theirs.
  */
 #include "commands/support.h"
-#include "evidenced/domain/study.h"
-#include "evidenced/domain/title.h"
+#include "evidenced/domain/references/title.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/identities.h"
 
 struct correct_study {

@@ -1,7 +1,7 @@
 #include "commands/study/filter.h"
 
-#include "evidenced/domain/blinding.h"
-#include "evidenced/domain/task.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/listing.h"

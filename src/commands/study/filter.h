@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_SRC_COMMANDS_STUDY_FILTER_H
 #define EVIDENCED_SRC_COMMANDS_STUDY_FILTER_H
 
-#include "evidenced/domain/admission.h"
+#include "evidenced/domain/stages/admission.h"
 #include "evidenced/runtime/call.h"
 #include "evidenced/runtime/parameter.h"
 

@@ -1,7 +1,7 @@
 /* Add and remove the caller's tag. Neither writes the Study, so a private tag shows in nobody else's view of it. */
-#include "evidenced/domain/tag.h"
+#include "evidenced/domain/studies/tag.h"
 #include "commands/support.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 
 struct tagging {

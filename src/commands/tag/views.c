@@ -1,7 +1,7 @@
 /* The tags of a study, and the tag names of a project. */
 #include "commands/tag/show.h"
-#include "evidenced/domain/blinding.h"
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/study_update.h"
 

@@ -9,8 +9,8 @@
 #include "../../support/extraction.h"
 #include "../../support/imports.h"
 
-#include "evidenced/domain/screening.h"
-#include "evidenced/domain/summary.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/job.h"
 

@@ -2,7 +2,7 @@
 
 #include "../../support/publishing.h"
 
-#include "evidenced/domain/study.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/runtime/parameter.h"
 
 #include <stdlib.h>

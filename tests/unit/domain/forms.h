@@ -7,7 +7,7 @@
 #include "../../support/test.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/answer.h"
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/json.h"
 
 #include <jansson.h>

@@ -1,4 +1,4 @@
-import { Checkboxes } from '../form/inputs';
+import { Checkboxes } from '../extraction/inputs';
 import { QuoteField } from '../quotes/quote-field';
 import { Choice } from '../ui/controls';
 import { toggled } from '../ui/format';

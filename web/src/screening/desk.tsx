@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { StudyText } from '../review/study';
+import { StudyText } from '../ui/study';
 import { ScreeningFullText } from '../viewer/screening-full-text';
 import { StudyTags } from '../studies/study-tags';
 import { useBallot, type BallotOptions } from './ballot';

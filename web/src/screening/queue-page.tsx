@@ -2,8 +2,8 @@
 import type { QueuedVote, Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { LastVote, lastVotes } from '../review/last-vote';
-import { NothingLeft } from '../review/nothing-left';
+import { LastVote, lastVotes } from './last-vote';
+import { NothingLeft } from '../work/nothing-left';
 import { Button } from '../ui/controls';
 import { useRedraw, useWindowEvent, type Loading } from '../ui/hooks';
 import { Loaded, Note, Page } from '../ui/layout';

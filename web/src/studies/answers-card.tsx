@@ -1,8 +1,8 @@
 import { nullIfMissing, type ProjectApi } from '../api';
 import { useProject } from '../context';
-import { AnswerText } from '../leading/answer-text';
-import { readFinalAnswers } from '../leading/final-answer-tree';
-import { FinalAnswers } from '../reconcile/final-answers';
+import { AnswerText } from '../extraction/answer-text';
+import { readFinalAnswers } from '../extraction/final-answer-tree';
+import { FinalAnswers } from '../conflicts/final-answers';
 import { Badge, Card, ErrorNote } from '../ui/layout';
 import { useRead } from '../ui/query';
 import type { Stage, Study } from './filters';

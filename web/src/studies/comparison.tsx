@@ -1,7 +1,7 @@
 // Two records side by side, with the state of their review.
 import type { ComponentChildren } from 'preact';
 import { useProject } from '../context';
-import { STUDY_FIELDS } from '../leading/file-options';
+import { STUDY_FIELDS } from '../import/file-options';
 import { Loaded, Table } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { markedDifferences } from './differences';

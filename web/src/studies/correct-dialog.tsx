@@ -1,6 +1,6 @@
 import { problemOf } from '../api';
 import { useProject } from '../context';
-import { STUDY_FIELDS } from '../leading/file-options';
+import { STUDY_FIELDS } from '../import/file-options';
 import { Button, Field, Form, textOf } from '../ui/controls';
 import { Dialog } from '../ui/dialog';
 import type { Study } from './filters';

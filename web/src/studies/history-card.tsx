@@ -1,5 +1,5 @@
 import { useProject } from '../context';
-import { nameOf, useMembers } from '../leading/members';
+import { nameOf, useMembers } from '../ui/members';
 import { dateTime } from '../ui/format';
 import { Card, ErrorNote, Loaded } from '../ui/layout';
 import { useRead } from '../ui/query';

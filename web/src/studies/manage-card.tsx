@@ -1,7 +1,7 @@
 // What an administrator can do to a study's record.
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { StudyLink } from '../leading/study-link';
+import { StudyLink } from '../ui/study-link';
 import { Button } from '../ui/controls';
 import { Card } from '../ui/layout';
 import { CorrectDialog } from './correct-dialog';

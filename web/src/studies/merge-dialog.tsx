@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { StudyFinder } from '../leading/study-finder';
+import { StudyFinder } from '../ui/study-finder';
 import { Button } from '../ui/controls';
 import { Dialog } from '../ui/dialog';
 import { Comparison } from './comparison';

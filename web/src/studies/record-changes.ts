@@ -1,7 +1,7 @@
 // A study's corrections and links. Only the audit log has them, so only administrators see them.
 import type { ProjectApi } from '../api';
-import { idIn, requestOf, type AuditEntry } from '../audit/entries';
-import { STUDY_FIELDS } from '../leading/file-options';
+import { idIn, requestOf, type AuditEntry } from '../settings/entries';
+import { STUDY_FIELDS } from '../import/file-options';
 import type { Entry } from './history';
 
 const COMMANDS = ['CorrectStudy', 'LinkReport', 'UnlinkReport'];

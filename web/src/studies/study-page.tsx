@@ -1,11 +1,11 @@
 // One study, as a set of cards.
 import { useEffect } from 'preact/hooks';
 import { useFreshProject } from '../context';
-import { FilesCard } from '../files/files-card';
-import { RetrievalStatus } from '../leading/retrieval-status';
-import { useStudy } from '../leading/study-link';
-import { ReportsCard } from '../links/reports-card';
-import { StudyText } from '../review/study';
+import { FilesCard } from '../full-texts/files-card';
+import { RetrievalStatus } from '../prisma/retrieval-status';
+import { useStudy } from '../ui/study-link';
+import { ReportsCard } from '../prisma/reports-card';
+import { StudyText } from '../ui/study';
 import { Card, Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { AnswersCard } from './answers-card';

@@ -1,6 +1,6 @@
-// Numbers that cannot be true. The effect table leaves out the same ones (src/domain/effect_table.c).
+// Numbers that cannot be true. The effect table leaves out the same ones (src/domain/results/effect_table.c).
 import type { Place } from '@evidenced/client';
-import { groupBy, keyOf, type Answer, type Path, type Question } from '../form/tree';
+import { groupBy, keyOf, type Answer, type Path, type Question } from '../extraction/tree';
 
 /** A sentence for the reviewer, about the answer at `place`. */
 export type NumberWarning = { place: Place; message: string };

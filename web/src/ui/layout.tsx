@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../api';
 import { signIn } from '../auth';
-import { sentenceOf } from '../leading/refusals';
-import { RemedyLink } from '../leading/remedy-link';
+import { sentenceOf } from '../refusals';
+import { RemedyLink } from './remedy-link';
 import type { Loading } from './hooks';
 import { useRead } from './query';
 

@@ -1,5 +1,5 @@
 // The text by which a PDF is matched to its study.
-import type { FirstPages } from '../files/clues';
+import type { FirstPages } from '../full-texts/clues';
 import { openPdf } from './pdf-document';
 
 /** The second page counts because libraries and publishers add cover sheets. */

@@ -1,6 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { DownloadFile } from '../files/download-file';
+import { DownloadFile } from '../full-texts/download-file';
 import type { Matcher } from '../screening/highlighted';
 import { Loaded, Note } from '../ui/layout';
 import { NoFullText } from './no-full-text';

@@ -1,8 +1,8 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
-import { AttachButton } from '../files/attach-button';
-import { useCanAttach } from '../files/transfer';
-import { useStudy } from '../leading/study-link';
+import { AttachButton } from '../full-texts/attach-button';
+import { useCanAttach } from '../full-texts/transfer';
+import { useStudy } from '../ui/study-link';
 import { Button } from '../ui/controls';
 
 type Props = { study: string; reason: string; onAttached: (sha256: string) => unknown; onNotRetrieved?: () => void };

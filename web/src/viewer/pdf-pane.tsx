@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useProject } from '../context';
-import { readFile } from '../files/transfer';
+import { readFile } from '../full-texts/transfer';
 import type { Matcher } from '../screening/highlighted';
 import { useLoad, useRedraw } from '../ui/hooks';
 import { Loaded, Note } from '../ui/layout';

@@ -1,5 +1,5 @@
 import type { Schemas } from '@evidenced/client';
-import { StudyText } from '../review/study';
+import { StudyText } from '../ui/study';
 import { useHighlights } from '../screening/highlights';
 import { FullText } from './full-text';
 

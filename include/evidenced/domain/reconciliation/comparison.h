@@ -1,0 +1,78 @@
+/*
+ * The blinded comparison of reviewers' answers, and the gold answers that follow from it. Pure.
+ *
+ * Candidates are ordered by a hash of their answers. Unit instances are lined up by name, then by what they refer to,
+ * then by their answers, under derived ids that hide the reviewers' own.
+ */
+#ifndef EVIDENCED_DOMAIN_COMPARISON_H
+#define EVIDENCED_DOMAIN_COMPARISON_H
+
+#include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/form_history.h"
+
+struct evd_candidate {
+    evd_uuid author;
+    int64_t form_version_seq;
+    const struct evd_annotation_revision **revisions;
+    size_t count;
+    evd_uuid order;        /* set by evd_compare */
+    struct evd_text label; /* set by evd_compare: A to Z, then AA */
+};
+
+/* One question at one path. */
+struct evd_compared {
+    evd_uuid context;
+    const struct evd_question *question;
+    const struct evd_answer *first;
+    const struct evd_answer **answers; /* by candidate; NULL: not answered */
+    bool agreed;                       /* all gave the same value, and gold may take it; notes and quotes may differ */
+};
+
+struct evd_comparison {
+    evd_uuid task;                           /* salts the derived ids and the order */
+    const struct evd_definition *definition; /* that rows and gold follow */
+    const struct evd_definition *pinned;     /* the newest among the candidates */
+    const struct evd_definition *published;  /* gold may take only its options; NULL: those of `definition` */
+    struct evd_form_history history;
+    int64_t mapped_seq;      /* options are mapped up to this form version */
+    bool has_legacy_pairing; /* for gold of 0.2.0: only ASCII case is ignored, and namesakes pair by id */
+    struct evd_candidate *candidates;
+    size_t candidate_count;
+    /* Set by evd_compare. */
+    struct evd_compared *rows; /* by path, then in the form's order */
+    size_t row_count;
+};
+
+/** One of the candidate's answers, with its options mapped. */
+struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
+                                       size_t at, struct evd_arena *arena);
+
+/** The pinned definition, or the published one if a candidate chose an option that was since mapped or removed. */
+const struct evd_definition *evd_comparison_definition(const struct evd_comparison *comparison,
+                                                       struct evd_arena *arena);
+
+/**
+ * Sort and label the candidates, and fill in the rows. Answers to questions that the definition lacks are left out.
+ * Invalid pairings of `resolution` (may be NULL) are noted in `errors`, and then none is applied. Uses the errors'
+ * arena.
+ */
+void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution, struct evd_errors *errors);
+
+/* Parallel arrays. */
+struct evd_gold_answers {
+    struct evd_answer *answers;
+    enum evd_gold_origin *origins;
+    size_t count;
+};
+
+/**
+ * The agreed answers with the resolution (may be NULL) laid over them, validated as for a reviewer's Save or Complete.
+ * To complete, every difference must be answered, withdrawn, or below a withdrawn element.
+ */
+struct evd_gold_answers evd_resolve(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                                    bool completes, struct evd_errors *errors);
+
+/** The answers and withdrawals as a draft's content. Borrows. */
+struct evd_draft_content evd_resolution_content(const struct evd_resolution *resolution);
+
+#endif

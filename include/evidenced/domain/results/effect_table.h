@@ -1,0 +1,61 @@
+/*
+ * The effect table of one study: each arm's results, paired with those of its control. Pure.
+ *
+ * Two results are paired when their arms have the same parent, and their outcome, time and subgroup are the same,
+ * ignoring case, outer spaces and the zeros of a number. The subgroup is the names of the enclosing elements that
+ * measure nothing. Whatever is missing, ambiguous or impossible is omitted with a reason; nothing is estimated.
+ */
+#ifndef EVIDENCED_DOMAIN_EFFECT_TABLE_H
+#define EVIDENCED_DOMAIN_EFFECT_TABLE_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/forms/elements.h"
+#include "evidenced/domain/results/omission.h"
+
+/* The measures of a form's newest version. They apply to answers under every version. */
+struct evd_effect_form {
+    const struct evd_definition *definition;
+    uint32_t *asked_in; /* by question number, then for the study itself: what is asked directly in its elements */
+    bool has_results;   /* does any question give events or a mean? */
+};
+
+struct evd_effect_form evd_effect_form_of(const struct evd_definition *newest, struct evd_arena *arena);
+
+struct evd_arm_result {
+    struct evd_result_subject subject;
+    bool is_continuous, sd_is_from_se;
+    int64_t participants, events;
+    struct evd_text mean, sd; /* as entered; an SD from an SE is SE × √n to 12 digits */
+    size_t comparisons;       /* that use it as their control */
+};
+
+struct evd_effect {
+    const struct evd_arm_result *treatment, *control;
+};
+
+struct evd_effect_table {
+    struct evd_effect *effects;
+    struct evd_omission *omissions;
+    size_t effect_count, omission_count; /* not both 0 */
+};
+
+/** Borrows from the elements, and lives in the arena. */
+struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, const struct evd_elements *elements,
+                                            struct evd_arena *arena);
+
+/* The first spelling of each outcome, time and subgroup in a file. Starts zeroed. */
+struct evd_spellings {
+    struct evd_uuid_map by_key;
+    size_t count;
+};
+
+enum { EVD_MOST_SPELLINGS = 10000 };
+
+/**
+ * The subject, with the names that would be paired spelt as they were first, so that selecting rows by name finds all
+ * of them. New names are copied to `arena`; those past the limit or over EVD_LIMIT_NAME_BYTES stay as they are.
+ */
+struct evd_result_subject evd_spellings_apply(struct evd_spellings *spellings, struct evd_result_subject subject,
+                                              struct evd_arena *arena, struct evd_arena *scratch);
+
+#endif

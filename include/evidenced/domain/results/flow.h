@@ -1,0 +1,98 @@
+/*
+ * The PRISMA 2020 flow. Every record is counted once under its source and once where it ended, and all other numbers
+ * are sums of those, so the flow always adds up. Pure.
+ */
+#ifndef EVIDENCED_DOMAIN_FLOW_H
+#define EVIDENCED_DOMAIN_FLOW_H
+
+#include "evidenced/domain/stages/admission.h"
+
+enum evd_flow_key {
+#define EVD_FLOW_COUNT(name, ...) EVD_FLOW_##name,
+#include "evidenced/domain/results/flow.def"
+#undef EVD_FLOW_COUNT
+    EVD_FLOW_NONE
+};
+
+/* By key; NULL-terminated. */
+extern const char *const evd_flow_keys[];
+
+/* Stored as it is. A flow's entries are sorted. */
+struct evd_flow_entry {
+    evd_uuid study;
+    uint8_t key, label_hash[7];
+};
+
+/* The profiles that a study must pass, in order. */
+struct evd_flow_rules {
+    const struct evd_workflow *workflow;
+    struct evd_flow_profile {
+        const struct evd_profile *head;
+        const struct evd_profile_version **versions; /* newest first; for the labels of reasons */
+    } profiles[EVD_LIMIT_SUMMARY_FORMS];
+    size_t count;
+    bool screens; /* the first screens titles and abstracts; all others assess full texts */
+};
+
+/**
+ * Choose the profiles, without their versions. Those not given (NULL) follow from the stages' requirements.
+ * False when the stages leave more than one choice.
+ */
+bool evd_flow_rules_init(struct evd_flow_rules *rules, const struct evd_workflow *workflow,
+                         const struct evd_profile *screening, const struct evd_profile *eligibility);
+
+/* Where a study ended, as a count of the databases' column. */
+struct evd_flow_result {
+    enum evd_flow_key key;
+    struct evd_text reason;
+};
+
+/**
+ * Follows the position rule: a profile's votes count only for a study that its stages hold. A study that was removed
+ * after its first vote is excluded at the step that it had reached, with the reason for its removal.
+ */
+struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
+                                         struct evd_arena *arena);
+
+#define EVD_FLOW_NO_LABEL "Not specified"
+
+/** A source or a reason as the flow names it. Borrows the text. */
+struct evd_text evd_flow_label(struct evd_text text);
+
+/** False for a dry run, and for an import that was refused or undone. */
+bool evd_flow_counts_import(const struct evd_operation *import);
+/** False for a file that only updates records. An import without a source (NULL) is a database search. */
+bool evd_flow_counts_source(const struct evd_import_source *source);
+
+/* Counts records, added in the order of these functions. It copies what it needs. */
+struct evd_flow_tally;
+
+struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena);
+/** Makes the flow an update of a frozen report, which has these packed entries. Borrows the report. */
+void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report, struct evd_text entries);
+void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source);
+void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation);
+void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *study, struct evd_flow_result result);
+void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation);
+/** begun_ms: when the step was first recorded, before any corrections. */
+void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_step *step, int64_t begun_ms);
+
+/** The flow and its packed entries, in the tally's arena. Call it once. */
+struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
+                                 struct evd_text *ret_entries);
+
+/** The last millisecond that a frozen report counts. */
+static inline int64_t evd_flow_report_end_ms(const struct evd_flow_report *report) {
+    return report->flow->as_of != 0 ? report->flow->as_of : evd_stamp_ms(report->base.stamp);
+}
+
+struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label);
+
+/** Is `key` the count `total`, or one that adds to it? */
+bool evd_flow_adds_to(enum evd_flow_key key, enum evd_flow_key total);
+
+/** SHA-256 in hexadecimal, of the flow's JSON and of packed entries. */
+struct evd_text evd_flow_digest(const struct evd_flow *flow, struct evd_arena *arena);
+struct evd_text evd_flow_entries_digest(struct evd_text entries, struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,77 @@
+/*
+ * A draft of a paper's methods. It states only what the records show; what the authors must add is in square brackets.
+ * Pure.
+ */
+#ifndef EVIDENCED_DOMAIN_METHODS_H
+#define EVIDENCED_DOMAIN_METHODS_H
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/results/flow.h"
+#include "evidenced/domain/screening/kappa.h"
+#include "evidenced/domain/screening/stopping.h"
+
+/* Who did the finished work of one step. */
+struct evd_methods_team {
+    struct evd_uuids reviewers;
+    int64_t studies[3]; /* done by one reviewer, by two, and by more */
+};
+
+struct evd_methods_screening {
+    struct evd_text name; /* empty unless several profiles assess full texts */
+    struct evd_stopping_report priority;
+    bool is_full_text;
+    struct evd_methods_team team;
+    int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, overruled, adopted;
+    int64_t undecided; /* in the ratings, but without a final outcome */
+    struct evd_rating_table ratings;
+};
+
+struct evd_methods_form {
+    evd_uuid id;
+    struct evd_text name;
+    struct evd_methods_team team;
+    int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
+};
+
+/* The days on which a source's files were imported, as they are printed. */
+struct evd_methods_import {
+    struct evd_text source, first_day, last_day;
+    bool is_ignored; /* all are updates or undone, which count only for studies without another record */
+};
+
+struct evd_methods {
+    const struct evd_flow *flow;
+    struct {
+        struct evd_methods_import *items;
+        size_t count;
+    } imports;
+    struct evd_methods_screening *screenings;
+    struct evd_methods_form *forms;
+    size_t screening_count, form_count;
+    int64_t removed; /* studies, after their first vote */
+};
+
+/* One study under one profile. */
+struct evd_methods_votes {
+    const struct evd_profile_summary *entry; /* NULL: the study is in no stage of the profile */
+    const struct evd_rating *ratings;        /* the independent verdicts */
+    size_t rating_count;
+    bool is_adopted, is_set_aside;
+};
+
+/** Count one study. Only its ratings count while it has no final outcome. What is kept goes to the ratings' arena. */
+void evd_methods_add_votes(struct evd_methods_screening *screening, const struct evd_profile *profile,
+                           const struct evd_methods_votes *votes, struct evd_arena *scratch);
+
+/** Count one study of the form. `gold` is NULL if it has none; `authors` completed the versions that it rests on. */
+void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
+                          enum evd_gold_state state, struct evd_uuids authors, struct evd_arena *arena);
+
+/** Imports arrive oldest first. An ignored one dates its source only if no other does. */
+void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
+                            struct evd_arena *arena);
+
+/** Plain text: a paragraph for the sources, one for each step, and one for what else is missing. */
+void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out);
+
+#endif

@@ -1,0 +1,31 @@
+/* Stage statistics: what a study contributes, and how contributions add up. Pure. */
+#ifndef EVIDENCED_DOMAIN_PROGRESS_H
+#define EVIDENCED_DOMAIN_PROGRESS_H
+
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/stages/admission.h"
+
+/** Depends on the stored study alone, not on any stage. NULL and removed studies give key 0 and count nowhere. */
+struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, struct evd_arena *arena);
+
+bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b);
+
+/** A mutable copy of `stored`. Empty, covering no study, when that is NULL or was counted under other settings. */
+struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored, const struct evd_stage_rules *rules,
+                                           struct evd_arena *arena);
+
+/** Add or subtract an entry. One beyond `counted_to` is ignored, because the recount will read its study. */
+void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
+                      const struct evd_progress_entry *entry, struct evd_arena *arena);
+
+/**
+ * Is every vote in this stage refused until an administrator acts? It is external or completed, or a completed stage
+ * with the same profile holds all its studies.
+ */
+bool evd_stage_takes_no_votes(const struct evd_stage_rules *rules);
+
+static inline bool evd_totals_are_complete(const struct evd_stage_totals *totals) {
+    return totals->counted_to == INT64_MAX;
+}
+
+#endif

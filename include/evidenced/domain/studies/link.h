@@ -1,0 +1,40 @@
+/*
+ * Several reports of one study. One is the main report, which is extracted; the others are linked to it. Links are one
+ * level deep, and a record that has any is neither merged away nor removed. Pure.
+ */
+#ifndef EVIDENCED_DOMAIN_LINK_H
+#define EVIDENCED_DOMAIN_LINK_H
+
+#include "evidenced/domain/stages/admission.h"
+
+/** The main report that the record was linked to at the stamp (UINT64_MAX: now), or nil. */
+evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp);
+
+static inline evd_uuid evd_link_main(const struct evd_study *study) {
+    return evd_link_main_at(study, UINT64_MAX);
+}
+
+static inline bool evd_link_exists(const struct evd_study *study) {
+    return !evd_uuid_is_nil(evd_link_main(study));
+}
+
+/** The id of the main report of the record's study, which may be its own. */
+static inline evd_uuid evd_link_group(const struct evd_study *study) {
+    return evd_link_exists(study) ? evd_link_main(study) : study->base.id;
+}
+
+/** May `report` and its own linked reports be linked to `main`? That may be one of them, which then takes its role. */
+struct evd_outcome evd_link_admit(const struct evd_study *report, const struct evd_study *main,
+                                  struct evd_arena *arena);
+
+/** Would the record be extracted in some stage if it were not linked? */
+bool evd_link_reaches_form(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_arena *arena);
+
+/* A record that names more trials is taken for a review of them. */
+enum { EVD_MOST_REGISTRATIONS = 4 };
+
+/** The distinct trial registration numbers in a record, in upper case; none if it has too many. Returns the count. */
+size_t evd_registrations_of(const struct evd_study *study, struct evd_arena *arena,
+                            struct evd_text ret_numbers[static EVD_MOST_REGISTRATIONS]);
+
+#endif

@@ -1,0 +1,235 @@
+#include "evidenced/domain/forms/cell.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/error_codes.h"
+
+#define LARGEST_INTEGER ((INT64_C(1) << 53) - 1)
+#define DIGITS          "0123456789"
+enum { NUMBER_BYTES = 40, LIST_ITEMS = 500 };
+
+/* Removes the text up to the next separator from *rest, and returns it trimmed. */
+static struct evd_text next_part(struct evd_text *rest, char separator) {
+    const char *end = memchr(rest->bytes, separator, rest->size_bytes);
+    struct evd_text part = {rest->bytes, end == NULL ? rest->size_bytes : (size_t)(end - rest->bytes)};
+    size_t used = part.size_bytes + (end != NULL);
+    *rest = (struct evd_text){rest->bytes + used, rest->size_bytes - used};
+    return evd_text_trim(part);
+}
+
+bool evd_cell_is(struct evd_text text, const char *words) {
+    for (struct evd_text rest = evd_text_from(words); rest.size_bytes > 0;)
+        if (evd_text_equal_ignoring_case(next_part(&rest, ';'), text)) return true;
+    return false;
+}
+
+/* An exact id wins over a label, and both over a match that ignores case. */
+static const struct evd_question_option *find_option(const struct evd_question *question, struct evd_text text) {
+    for (int pass = 0; pass < 4; pass++) {
+        for (size_t i = 0; i < question->options.count; i++) {
+            const struct evd_question_option *option = &question->options.items[i];
+            struct evd_text name = pass % 2 == 0 ? option->id : evd_text_trim(option->label);
+            if (pass < 2 ? evd_text_equal(name, text) : evd_text_equal_ignoring_case(name, text)) return option;
+        }
+    }
+    return NULL;
+}
+
+static struct evd_text option_id(const struct evd_question *question, struct evd_text text, struct evd_arena *arena) {
+    const struct evd_question_option *option = find_option(question, text);
+    return option == NULL ? text : evd_text_copy(arena, option->id);
+}
+
+static struct evd_texts list_of(struct evd_cell cell, struct evd_errors *errors) {
+    char separator = find_option(cell.question, cell.text) == NULL ? ';' : '\0'; /* a label may contain one */
+    size_t capacity = 1;
+    for (size_t i = 0; i < cell.text.size_bytes; i++)
+        capacity += cell.text.bytes[i] == separator;
+    if (capacity > LIST_ITEMS) {
+        (void)evd_errors_note(errors, EVD_TEXT(""), EVD_ERROR_TOO_MANY_VALUES);
+        return (struct evd_texts){0};
+    }
+    struct evd_texts list = {EVD_NEW_ARRAY(errors->arena, struct evd_text, capacity), 0};
+    while (cell.text.size_bytes > 0) {
+        struct evd_text part = next_part(&cell.text, separator);
+        if (part.size_bytes > 0) list.items[list.count++] = option_id(cell.question, part, errors->arena);
+    }
+    return list;
+}
+
+struct path {
+    struct evd_path_step steps[EVD_LIMIT_QUESTION_DEPTH];
+    size_t count;
+};
+
+static void path_add(struct path *path, struct evd_cell cell, struct evd_arena *arena) {
+    struct evd_path_step step = {.question = cell.question->id, .element = option_id(cell.question, cell.text, arena)};
+    if (cell.question->kind.value == EVD_QUESTION_UNIT) {
+        evd_uuid parent = evd_answer_context(step.question, path->steps, path->count);
+        const struct evd_text parts[] = {evd_uuid_part(&parent), cell.text};
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        evd_uuid_format(evd_uuid_derive("externalInstance", parts, 2), id);
+        step.element = evd_text_copy(arena, evd_text_from(id));
+    }
+    path->steps[path->count++] = step;
+}
+
+/* The row's cells for the questions above this one say which instance or option it belongs to. */
+static struct path path_above(const struct evd_cells *row, const struct evd_question *question,
+                              struct evd_errors *errors) {
+    const struct evd_question *frame[EVD_LIMIT_QUESTION_DEPTH];
+    struct path path = {.count = 0};
+    size_t depth = evd_definition_frame(row->definition, question, frame);
+    for (size_t level = 0; level < depth; level++) {
+        size_t matches = 0;
+        for (size_t i = 0; i < row->count; i++)
+            if (row->items[i].question == frame[level] && matches++ == 0) path_add(&path, row->items[i], errors->arena);
+        if (matches != 1) (void)evd_errors_note(errors, EVD_TEXT(""), EVD_ERROR_UNIT_NOT_IN_ROW);
+    }
+    return path;
+}
+
+static struct evd_answer_value references_of(const struct evd_cells *row, struct evd_cell cell,
+                                             struct evd_errors *errors) {
+    const struct evd_question *target = evd_definition_question(row->definition, cell.question->target);
+    const struct path above = path_above(row, target, errors);
+    struct evd_texts list = list_of(cell, errors);
+    for (size_t i = 0; i < list.count; i++) {
+        struct path path = above;
+        path_add(&path, (struct evd_cell){target, list.items[i]}, errors->arena);
+        list.items[i] = path.steps[above.count].element;
+    }
+    return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list};
+}
+
+static struct evd_answer_value series_of(struct evd_cell cell, struct evd_errors *errors) {
+    struct evd_texts list = list_of(cell, errors);
+    struct evd_answer_point *points = EVD_NEW_ARRAY(errors->arena, struct evd_answer_point, list.count);
+    for (size_t i = 0; i < list.count; i++) {
+        points[i].time = next_part(&list.items[i], ' ');
+        points[i].average = next_part(&list.items[i], ' ');
+        if (list.items[i].size_bytes > 0) points[i].error = list.items[i];
+    }
+    return (struct evd_answer_value){.kind = list.count == 0 ? EVD_ANSWER_TEXTS : EVD_ANSWER_POINTS,
+                                     .points = {points, list.count}};
+}
+
+/* 1.5e-3 as 0.0015. The text is terminated. */
+static struct evd_text without_exponent(struct evd_text text, struct evd_arena *arena) {
+    static const char zeros[NUMBER_BYTES + 1] = "0000000000000000000000000000000000000000";
+    int sign = text.bytes[0] == '-';
+    const char *first = text.bytes + sign;
+    if (strspn(first, DIGITS) != 1) return text;
+    const char *fraction = first + 1 + (first[1] == '.');
+    int count = (int)strspn(fraction, DIGITS);
+    if (fraction[count] != 'e' && fraction[count] != 'E') return text;
+    const char *power = fraction + count + 1, *digits = power + (*power == '+' || *power == '-');
+    int64_t magnitude;
+    if (!evd_text_to_i64(evd_text_from(digits + (digits[0] == '0' && digits[1] != '\0')), &magnitude) ||
+        magnitude < 0 || magnitude > NUMBER_BYTES)
+        return text;
+    int shift = (int)magnitude;
+    if (*power == '-' && shift > 0)
+        return evd_text_print(arena, "%.*s0.%.*s%c%.*s", sign, "-", shift - 1, zeros, *first, count, fraction);
+    if (shift >= count)
+        return evd_text_print(arena, "%.*s%.*s%.*s", sign + 1, text.bytes, count, fraction, shift - count, zeros);
+    return evd_text_print(arena, "%.*s%.*s.%.*s", sign + 1, text.bytes, shift, fraction, count - shift,
+                          fraction + shift);
+}
+
+/*
+ * A number without grouping or exponent, and with a decimal point. A lone comma before three digits groups only in an
+ * integer: as a decimal, 1,500 is ambiguous and stays as it is. A lone point is always the decimal point.
+ */
+static struct evd_text plain_number(struct evd_text text, bool is_integer, struct evd_arena *arena) {
+    char plain[NUMBER_BYTES + 1];
+    if (text.size_bytes > NUMBER_BYTES) return text;
+    const char *start = evd_text_copy(arena, text).bytes, *digits = start + (*start == '-');
+    const char *separator = digits + strspn(digits, DIGITS), *end = separator;
+    bool may_group = separator > digits && separator - digits <= 3 && *digits != '0' && strspn(separator, ",. '") == 1;
+    while (may_group && *end == *separator && strspn(end + 1, DIGITS) == 3)
+        end += 4;
+    bool is_lone = end == separator + 4 && *end != '.' && *end != ',';
+    if ((end > separator && *end == *separator) || (is_lone && *separator == ',' && !is_integer)) return text;
+    if (is_lone && (*separator == '.' || *end != '\0')) end = separator;
+    size_t size = 0;
+    for (const char *at = start; *at != '\0'; at++)
+        if (at >= end || *at != *separator) plain[size++] = (char)(*at == ',' ? '.' : *at);
+    return without_exponent(evd_text_copy(arena, (struct evd_text){plain, size}), arena);
+}
+
+/* A data frame with missing values writes its integers as 12.0. */
+static bool parse_integer(struct evd_text text, int64_t *ret_number) {
+    struct evd_text whole = next_part(&text, '.');
+    return (text.size_bytes == 0 || evd_cell_is(text, "0;00")) && evd_text_to_i64(whole, ret_number) &&
+           *ret_number >= -LARGEST_INTEGER && *ret_number <= LARGEST_INTEGER;
+}
+
+/* 2026/3/1 and 1.3.2026 as 2026-03-01. 1/3/2026 is ambiguous and stays as it is. */
+static struct evd_text plain_date(struct evd_text text, struct evd_arena *arena) {
+    char separator = memchr(text.bytes, '/', text.size_bytes) != NULL ? '/' : '.';
+    struct evd_text rest = text, first = next_part(&rest, separator), month = next_part(&rest, separator);
+    struct evd_text year = first.size_bytes == 4 ? first : rest, day = first.size_bytes == 4 ? rest : first;
+    if (month.size_bytes == 0 || (separator == '/' && first.size_bytes != 4)) return text;
+    return evd_text_print(arena, EVD_TEXT_FMT "-%s" EVD_TEXT_FMT "-%s" EVD_TEXT_FMT, EVD_TEXT_ARG(year),
+                          month.size_bytes == 1 ? "0" : "", EVD_TEXT_ARG(month), day.size_bytes == 1 ? "0" : "",
+                          EVD_TEXT_ARG(day));
+}
+
+/* What cannot be converted stays text, for the check to describe. */
+static struct evd_answer_value value_of(const struct evd_cells *row, struct evd_cell cell, struct evd_errors *errors) {
+    int kind = cell.question->kind.value;
+    int64_t integer;
+    bool is_true = cell.question->split || evd_cell_is(cell.text, "true;yes;y;1;1.0");
+    if (cell.question->split ||
+        (kind == EVD_QUESTION_BOOLEAN && (is_true || evd_cell_is(cell.text, "false;no;n;0;0.0"))))
+        return (struct evd_answer_value){.kind = EVD_ANSWER_BOOLEAN, .boolean = is_true};
+    if (kind == EVD_QUESTION_INTEGER && parse_integer(plain_number(cell.text, true, errors->arena), &integer))
+        return (struct evd_answer_value){.kind = EVD_ANSWER_INTEGER, .integer = integer};
+    if (kind == EVD_QUESTION_MULTICHOICE)
+        return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list_of(cell, errors)};
+    if (kind == EVD_QUESTION_REFERENCE) return references_of(row, cell, errors);
+    if (kind == EVD_QUESTION_SERIES) return series_of(cell, errors);
+    if (kind == EVD_QUESTION_DECIMAL) cell.text = plain_number(cell.text, false, errors->arena);
+    if (kind == EVD_QUESTION_DATE) cell.text = plain_date(cell.text, errors->arena);
+    return (struct evd_answer_value){.kind = EVD_ANSWER_TEXT,
+                                     .text = option_id(cell.question, cell.text, errors->arena)};
+}
+
+/* The elements on the path exist, because the same row answers them. */
+static void check(const struct evd_cells *row, const struct evd_answer *answer, struct evd_errors *errors) {
+    struct evd_pin elements[EVD_LIMIT_QUESTION_DEPTH] = {0};
+    for (size_t i = 0; i < answer->path_count; i++)
+        elements[i].revision = elements[i].context = evd_answer_context(answer->path[i].question, answer->path, i + 1);
+    (void)evd_pins_sort_changes(elements, answer->path_count);
+    evd_answer_check(row->definition, answer, (struct evd_pins){elements, answer->path_count}, errors);
+}
+
+static bool means_missing(struct evd_cell cell) {
+    int kind = cell.question->kind.value;
+    return kind != EVD_QUESTION_TEXT && kind != EVD_QUESTION_UNIT && kind != EVD_QUESTION_REFERENCE &&
+           evd_cell_is(cell.text, "NA;N/A;#N/A;NaN;NULL") && find_option(cell.question, cell.text) == NULL;
+}
+
+struct evd_cell_answers evd_cell_parse(const struct evd_cells *row, struct evd_cell cell, struct evd_errors *errors) {
+    struct evd_arena *arena = errors->arena;
+    bool clears = evd_cell_is(cell.text, "<clear>"), is_element = evd_question_makes_elements(cell.question);
+    if (means_missing(cell)) return (struct evd_cell_answers){0};
+    if (clears && is_element) (void)evd_errors_note(errors, EVD_TEXT(""), EVD_ERROR_ELEMENT_NOT_CLEARABLE);
+    const struct path above = path_above(row, cell.question, errors);
+    struct evd_texts parts = {&cell.text, 1};
+    if (cell.question->split) parts = list_of(cell, errors);
+    struct evd_cell_answers answers = {EVD_NEW_ARRAY(arena, struct evd_answer, parts.count), 0};
+    struct evd_answer_value *value = EVD_NEW(arena, struct evd_answer_value);
+    if (!clears) *value = value_of(row, cell, errors);
+    for (size_t i = 0; i < parts.count && errors->total == 0; i++) {
+        struct path path = above;
+        if (is_element) path_add(&path, (struct evd_cell){cell.question, parts.items[i]}, arena);
+        answers.items[answers.count++] =
+            (struct evd_answer){.question = cell.question->id,
+                                .path = evd_arena_copy(arena, path.steps, path.count * sizeof *path.steps),
+                                .path_count = path.count,
+                                .value = value};
+        if (!clears) check(row, &answers.items[i], errors);
+    }
+    return answers;
+}

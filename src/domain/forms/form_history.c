@@ -1,0 +1,41 @@
+#include "evidenced/domain/forms/form_history.h"
+
+#include "evidenced/domain/forms/form_change.h"
+#include "evidenced/domain/sessions/standing.h"
+
+int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp) {
+    int64_t seq = 1;
+    for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++)
+        if (history.events[i]->policy->seq > seq) seq = history.events[i]->policy->seq;
+    return seq;
+}
+
+bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, int64_t pinned_seq,
+                             struct evd_arena *arena) {
+    int64_t seq = evd_form_history_seq(history, stamp);
+    if (pinned_seq >= seq) return true;
+    struct evd_version_policy *by_seq = EVD_NEW_ARRAY(arena, struct evd_version_policy, (size_t)seq + 1);
+    for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++)
+        by_seq[history.events[i]->policy->seq] = *history.events[i]->policy;
+    return evd_standing_qualifies(evd_standing_of(EVD_SESSION_COMPLETED, pinned_seq, seq, by_seq, (size_t)seq + 1));
+}
+
+bool evd_form_history_has_mappings(struct evd_form_history history, int64_t from_seq, int64_t to_seq) {
+    for (size_t i = 0; i < history.count; i++) {
+        const struct evd_definition_event *event = history.events[i];
+        if (event->seq > from_seq && event->seq <= to_seq && event->mappings.count > 0) return true;
+    }
+    return false;
+}
+
+bool evd_form_history_map(struct evd_form_history history, int64_t from_seq, int64_t to_seq, struct evd_text question,
+                          struct evd_answer_value *value, struct evd_arena *arena) {
+    bool changed = false;
+    for (size_t i = 0; i < history.count; i++) {
+        const struct evd_definition_event *event = history.events[i];
+        struct evd_option_mappings mappings = {event->mappings.items, event->mappings.count};
+        if (event->seq > from_seq && event->seq <= to_seq && evd_option_mappings_cover(mappings, question))
+            changed |= evd_option_mappings_apply(mappings, question, value, arena);
+    }
+    return changed;
+}

@@ -1,0 +1,41 @@
+#include "evidenced/domain/people/notice.h"
+
+const char *evd_notice_message(const struct evd_notice_content *content) {
+    static const char *const messages[] = {
+        [EVD_NOTICE_ASSIGNED] = "A study was assigned to you for reconciliation",
+        [EVD_NOTICE_ASSIGNMENT_RELEASED] = "One of your assignments was released",
+        [EVD_NOTICE_ASSIGNMENT_EXPIRING] = "One of your assignments expires soon",
+        [EVD_NOTICE_ASSIGNMENT_EXPIRED] = "One of your assignments has expired",
+        [EVD_NOTICE_INPUTS_CHANGED] = "The reviews that you are reconciling have changed",
+        [EVD_NOTICE_REVIEW_REQUESTED] = "You were asked for an extra review",
+        [EVD_NOTICE_REVIEW_RETURNED] = "A review that you requested is complete",
+        [EVD_NOTICE_QUERY_RAISED] = "An accepted answer was queried",
+        [EVD_NOTICE_QUERY_RESOLVED] = "Your query was resolved",
+        [EVD_NOTICE_QUERY_ADDRESSED] = "A queried answer has changed",
+        [EVD_NOTICE_CHANGE_REQUESTED] = "A change request needs a decision",
+        [EVD_NOTICE_CHANGE_DECIDED] = "Your change request was decided",
+        [EVD_NOTICE_STAGE_COMPLETED] = "A stage was completed",
+        [EVD_NOTICE_STAGE_ADOPTED] = "A stage was adopted from another tool and is open for work",
+        [EVD_NOTICE_PUBLISHED] = "A new version of a form or screening profile was published",
+        [EVD_NOTICE_OPERATION_FINISHED] = "An operation that you started has ended",
+        [EVD_NOTICE_OPERATION_STALLED] = "An operation that you started has passed its time limit",
+        [EVD_NOTICE_WORKLOAD_CHANGED] = "The work available to you in a stage has changed",
+        [EVD_NOTICE_CLAIM_RELEASED] = "An administrator released your hold on a study",
+        [EVD_NOTICE_DRAFT_RELEASED] = "An administrator released the editing lease of your draft",
+    };
+    if (content->is_arrival) return "New studies have entered a completed stage. Reopen it to review them";
+    struct evd_name kind = content->kind;
+    bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
+    return known ? messages[kind.value] : "You have a new notice";
+}
+
+bool evd_mail_address_is_valid(struct evd_text address) {
+    size_t separators = 0;
+    for (size_t i = 0; i < address.size_bytes; i++) {
+        unsigned char byte = (unsigned char)address.bytes[i];
+        if (byte <= ' ' || byte > '~' || strchr("<>()[]\\,;:\"", byte) != NULL) return false;
+        separators += byte == '@';
+    }
+    return separators == 1 && address.size_bytes <= EVD_MAIL_ADDRESS_BYTES && address.bytes[0] != '@' &&
+           address.bytes[address.size_bytes - 1] != '@';
+}

@@ -1,0 +1,454 @@
+#include "domain/reconciliation/alignment.h"
+
+#include "domain/forms/answer_private.h"
+#include "evidenced/base/ascii.h"
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/records/keys.h"
+
+#include <assert.h>
+#include <utf8proc.h>
+
+enum { MOST_SCORED = 256 }; /* instances of one name; more are matched in the order of their hashes */
+
+/* Hashes of answers, sorted, and their sum. */
+struct features {
+    evd_uuid *items, sum;
+    size_t count;
+};
+
+struct instance {
+    struct side *side;
+    const struct evd_answer *answer; /* its name; the answers below it follow */
+    const struct instance *parent;
+    struct evd_text folded_name;
+    evd_uuid frame, key, id;             /* hashes of its parent and unit, and of those with its name */
+    char text[EVD_UUID_TEXT_BYTES + 1];  /* `id`, which follows from the name alone until the instance is placed */
+    struct features references, answers; /* only where the name is ambiguous */
+};
+
+struct side {
+    const struct evd_candidate *candidate;
+    struct evd_answer *answers;     /* outermost first, under the reviewer's ids */
+    const struct instance **owners; /* by answer: the innermost instance on its path, or NULL */
+    struct evd_uuid_map instances;  /* by the reviewer's id */
+    struct evd_uuid_map taken;      /* the pair_use of each shared id */
+};
+
+struct pair_use {
+    evd_uuid frame; /* of the renamed instance; nil: the pair matched none */
+    bool collides;
+};
+
+struct aligner {
+    const struct evd_comparison *comparison;
+    const struct evd_resolution *resolution;
+    struct evd_arena *arena;
+    struct side *sides;
+    struct instance *instances; /* parents before their children */
+    size_t count;
+    struct pair_use *uses;      /* by pair, and a spare one for instances that no pair names */
+    bool *unpaired;             /* by unpairing: it matched an instance */
+    struct evd_uuid_map placed; /* instances, by the id they have before any pair */
+};
+
+/* The instances of all candidates with one key, ordered by candidate. */
+struct group {
+    struct instance **items;
+    size_t count;
+};
+
+int evd_answer_outermost_first(const void *a, const void *b) {
+    const struct evd_answer *left = a, *right = b;
+    int order = evd_path_compare(left->path, left->path_count, right->path, right->path_count);
+    return order != 0 ? order
+                      : evd_answer_is_element(right->question, right->path, right->path_count) -
+                            evd_answer_is_element(left->question, left->path, left->path_count);
+}
+
+static struct evd_text fold_ascii(struct evd_text name, struct evd_arena *arena) {
+    char *folded = EVD_NEW_ARRAY(arena, char, name.size_bytes + 1);
+    for (size_t i = 0; i < name.size_bytes; i++)
+        folded[i] = evd_ascii_lower(name.bytes[i]);
+    return (struct evd_text){folded, name.size_bytes};
+}
+
+struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena) {
+    const utf8proc_option_t options = UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD;
+    const uint8_t *bytes = (const uint8_t *)name.bytes;
+    utf8proc_ssize_t count = utf8proc_decompose(bytes, (utf8proc_ssize_t)name.size_bytes, NULL, 0, options);
+    if (count <= 0) return name;
+    utf8proc_int32_t *points = EVD_NEW_ARRAY(arena, utf8proc_int32_t, (size_t)count + 1);
+    count = utf8proc_decompose(bytes, (utf8proc_ssize_t)name.size_bytes, points, count, options);
+    utf8proc_ssize_t size = utf8proc_reencode(points, count, options);
+    return size < 0 ? name : (struct evd_text){(const char *)points, (size_t)size};
+}
+
+static evd_uuid key_of(struct evd_text element) {
+    return evd_uuid_derive("element", &element, 1);
+}
+
+static bool is_instance(const struct evd_answer *answer) {
+    return answer->value->kind == EVD_ANSWER_TEXT &&
+           evd_answer_is_element(answer->question, answer->path, answer->path_count);
+}
+
+static bool is_within(const struct evd_answer *answer, const struct instance *instance) {
+    size_t depth = instance->answer->path_count;
+    return answer->path_count >= depth && evd_path_compare(answer->path, depth, instance->answer->path, depth) == 0;
+}
+
+static void collect(struct aligner *aligner, struct side *side) {
+    const struct evd_candidate *candidate = side->candidate;
+    const struct instance *owner = NULL;
+    side->answers = EVD_NEW_ARRAY(aligner->arena, struct evd_answer, candidate->count + 1);
+    side->owners = EVD_NEW_ARRAY(aligner->arena, const struct instance *, candidate->count + 1);
+    evd_uuid_map_init(&side->instances, aligner->arena, candidate->count);
+    evd_uuid_map_init(&side->taken, aligner->arena, candidate->count);
+    for (size_t i = 0; i < candidate->count; i++)
+        side->answers[i] = evd_candidate_answer(aligner->comparison, candidate, i, aligner->arena);
+    qsort(side->answers, candidate->count, sizeof *side->answers, evd_answer_outermost_first);
+    for (size_t i = 0; i < candidate->count; i++) {
+        const struct evd_answer *answer = &side->answers[i];
+        while (owner != NULL && !is_within(answer, owner))
+            owner = owner->parent;
+        if (is_instance(answer)) {
+            struct instance *instance = &aligner->instances[aligner->count++];
+            struct evd_text name = evd_text_trim(answer->value->text);
+            *instance = (struct instance){
+                .side = side,
+                .answer = answer,
+                .parent = owner,
+                .folded_name =
+                    (aligner->comparison->has_legacy_pairing ? fold_ascii : evd_name_folded)(name, aligner->arena)};
+            evd_uuid_map_put(&side->instances, key_of(answer->path[answer->path_count - 1].element), instance);
+            owner = instance;
+        }
+        side->owners[i] = owner;
+    }
+}
+
+static int by_text(const void *a, const void *b) {
+    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
+}
+
+/* The answer under the ids so far. Lists are sets: sorting them hides the order in which a reviewer clicked. */
+static struct evd_answer renamed(const struct side *side, const struct evd_answer *own, struct evd_arena *arena) {
+    struct evd_answer answer = *own;
+    const struct instance *owner = side->owners[own - side->answers];
+    if (owner != NULL) {
+        struct evd_path_step *path = evd_arena_copy(arena, own->path, own->path_count * sizeof *path);
+        for (; owner != NULL; owner = owner->parent)
+            path[owner->answer->path_count - 1].element = (struct evd_text){owner->text, EVD_UUID_TEXT_BYTES};
+        answer.path = path;
+    }
+    if (own->value->kind != EVD_ANSWER_TEXTS || own->value->texts.count == 0) return answer;
+    struct evd_answer_value *value = evd_arena_copy(arena, own->value, sizeof *value);
+    value->texts.items = EVD_NEW_ARRAY(arena, struct evd_text, value->texts.count);
+    for (size_t i = 0; i < value->texts.count; i++) {
+        const struct instance *target = evd_uuid_map_get(&side->instances, key_of(own->value->texts.items[i]));
+        value->texts.items[i] = target == NULL ? own->value->texts.items[i] : evd_text_from(target->text);
+    }
+    qsort(value->texts.items, value->texts.count, sizeof *value->texts.items, by_text);
+    answer.value = value;
+    return answer;
+}
+
+static void set_id(struct instance *instance, evd_uuid id) {
+    instance->id = id;
+    evd_uuid_format(id, instance->text);
+}
+
+static evd_uuid made_id(const struct aligner *aligner, evd_uuid key, uint64_t ordinal) {
+    return evd_made_id("goldInstance", aligner->comparison->task, key, ordinal);
+}
+
+static void identify_by_name(const struct aligner *aligner, struct instance *instance) {
+    struct evd_answer answer = renamed(instance->side, instance->answer, aligner->arena);
+    instance->frame = evd_answer_context(answer.question, answer.path, answer.path_count - 1);
+    const struct evd_text parts[] = {evd_uuid_part(&instance->frame), instance->folded_name};
+    instance->key = evd_uuid_derive("instanceName", parts, 2);
+    set_id(instance, made_id(aligner, instance->key, 0));
+}
+
+/* Give the instance its final id: the matched one, unless the reconciler decided otherwise. */
+static void place(struct aligner *aligner, struct instance *instance, evd_uuid id) {
+    const struct evd_resolution *resolution = aligner->resolution;
+    struct evd_text label = instance->side->candidate->label;
+    size_t at = 0;
+    for (size_t i = 0; i < resolution->unpaired.count; i++) {
+        const struct evd_unpairing *unpairing = &resolution->unpaired.items[i];
+        if (!evd_uuid_equal(unpairing->instance, id) || !evd_text_equal(unpairing->candidate, label)) continue;
+        const struct evd_text parts[] = {evd_uuid_part(&unpairing->instance), label};
+        id = evd_uuid_derive("unpairedInstance", parts, 2);
+        aligner->unpaired[i] = true;
+    }
+    evd_uuid_map_put(&aligner->placed, id, instance);
+    for (; at < resolution->pairs.count; at++) {
+        const struct evd_instance_pair *pair = &resolution->pairs.items[at];
+        if (!evd_uuid_equal(pair->instance, id) ||
+            (pair->candidate.size_bytes > 0 && !evd_text_equal(pair->candidate, label)))
+            continue;
+        id = pair->same_as;
+        break;
+    }
+    struct pair_use *use = &aligner->uses[at], *earlier = evd_uuid_map_get(&instance->side->taken, id);
+    use->frame = instance->frame;
+    if (earlier != NULL) earlier->collides = use->collides = true;
+    evd_uuid_map_put(&instance->side->taken, id, use);
+    set_id(instance, id);
+}
+
+/* Instances of one name. */
+
+static int by_uuid(const void *a, const void *b) {
+    return evd_uuid_compare(*(const evd_uuid *)a, *(const evd_uuid *)b);
+}
+
+static void add_hash(evd_uuid *sum, evd_uuid hash) {
+    for (size_t i = 0; i < sizeof sum->bytes; i++)
+        sum->bytes[i] = (uint8_t)(sum->bytes[i] + hash.bytes[i]);
+}
+
+static bool is_reference(const struct aligner *aligner, const struct evd_answer *answer) {
+    const struct evd_question *question = evd_definition_question(aligner->comparison->definition, answer->question);
+    return question != NULL && question->kind.value == EVD_QUESTION_REFERENCE;
+}
+
+static size_t count_below(const struct instance *instance) {
+    const struct evd_answer *end = instance->side->answers + instance->side->candidate->count;
+    size_t count = 0;
+    while (instance->answer + count + 1 < end && is_within(instance->answer + count + 1, instance))
+        count++;
+    return count;
+}
+
+static void describe(const struct aligner *aligner, struct instance *instance) {
+    size_t count = count_below(instance);
+    instance->references.items = EVD_NEW_ARRAY(aligner->arena, evd_uuid, count + 1);
+    instance->answers.items = EVD_NEW_ARRAY(aligner->arena, evd_uuid, count + 1);
+    for (size_t i = 1; i <= count; i++) {
+        struct evd_answer answer = renamed(instance->side, instance->answer + i, aligner->arena);
+        evd_uuid context = evd_answer_context(answer.question, answer.path, answer.path_count);
+        struct evd_sha256 digest = evd_answer_digest(answer.value, EVD_TEXT(""));
+        const struct evd_text parts[] = {evd_uuid_part(&context), {(const char *)digest.bytes, sizeof digest.bytes}};
+        struct features *features = is_reference(aligner, &answer) ? &instance->references : &instance->answers;
+        evd_uuid hash = is_instance(&answer) ? context : evd_uuid_derive("feature", parts, 2);
+        features->items[features->count++] = hash;
+        add_hash(&features->sum, hash);
+    }
+    qsort(instance->references.items, instance->references.count, sizeof(evd_uuid), by_uuid);
+    qsort(instance->answers.items, instance->answers.count, sizeof(evd_uuid), by_uuid);
+}
+
+static size_t count_common(const struct features *a, const struct features *b) {
+    size_t common = 0;
+    for (size_t i = 0, j = 0; i < a->count && j < b->count;) {
+        int order = evd_uuid_compare(a->items[i], b->items[j]);
+        common += order == 0;
+        i += order <= 0;
+        j += order >= 0;
+    }
+    return common;
+}
+
+static int by_content(const void *a, const void *b) {
+    const struct instance *left = *(struct instance *const *)a, *right = *(struct instance *const *)b;
+    int order = evd_uuid_compare(left->references.sum, right->references.sum);
+    return order != 0 ? order : evd_uuid_compare(left->answers.sum, right->answers.sum);
+}
+
+/* The instances of the candidate that `from` belongs to. */
+static struct group run_at(struct group group, size_t from) {
+    struct group run = {group.items + from, 1};
+    while (from + run.count < group.count && run.items[run.count]->side == run.items[0]->side)
+        run.count++;
+    return run;
+}
+
+/* The others are matched to the candidate with the most instances. Content breaks a tie. */
+static struct group choose_model(struct group group) {
+    struct group model = run_at(group, 0);
+    for (size_t from = model.count; from < group.count;) {
+        struct group run = run_at(group, from);
+        int order = (run.count < model.count) - (run.count > model.count);
+        for (size_t i = 0; order == 0 && i < run.count; i++)
+            order = by_content(&run.items[i], &model.items[i]);
+        if (order < 0) model = run;
+        from += run.count;
+    }
+    return model;
+}
+
+/*
+ * An id depends on whatever tells the instance from its namesakes. When that changes, so does the id, and a saved
+ * decision cannot move to another instance.
+ */
+static evd_uuid *model_ids(const struct aligner *aligner, struct group model) {
+    evd_uuid *ids = EVD_NEW_ARRAY(aligner->arena, evd_uuid, model.count);
+    for (size_t i = 0, copies = 0; i < model.count; i++) {
+        const struct instance *instance = model.items[i];
+        evd_uuid references = instance->references.sum;
+        bool is_tied = (i > 0 && evd_uuid_equal(references, model.items[i - 1]->references.sum)) ||
+                       (i + 1 < model.count && evd_uuid_equal(references, model.items[i + 1]->references.sum));
+        const struct evd_text parts[] = {evd_uuid_part(&instance->key), evd_uuid_part(&references),
+                                         evd_uuid_part(&instance->answers.sum)};
+        copies = i > 0 && by_content(&model.items[i - 1], &model.items[i]) == 0 ? copies + 1 : 0;
+        ids[i] = made_id(aligner, evd_uuid_derive("namesake", parts, is_tied ? 3 : 2), copies);
+    }
+    return ids;
+}
+
+struct match {
+    size_t own, model, references, answers;
+};
+
+static int best_first(const void *a, const void *b) {
+    const struct match *left = a, *right = b;
+    if (left->references != right->references) return left->references > right->references ? -1 : 1;
+    if (left->answers != right->answers) return left->answers > right->answers ? -1 : 1;
+    if (left->own != right->own) return left->own < right->own ? -1 : 1;
+    return (left->model > right->model) - (left->model < right->model);
+}
+
+static void place_by_score(struct aligner *aligner, struct group run, struct group model, const evd_uuid *ids) {
+    assert(run.count <= model.count && model.count <= MOST_SCORED);
+    struct match *matches = EVD_NEW_ARRAY(aligner->arena, struct match, run.count * model.count);
+    bool is_placed[MOST_SCORED] = {false}, is_taken[MOST_SCORED] = {false};
+    size_t count = 0;
+    for (size_t i = 0; i < run.count; i++)
+        for (size_t j = 0; j < model.count; j++)
+            matches[count++] =
+                (struct match){.own = i,
+                               .model = j,
+                               .references = count_common(&run.items[i]->references, &model.items[j]->references),
+                               .answers = count_common(&run.items[i]->answers, &model.items[j]->answers)};
+    qsort(matches, count, sizeof *matches, best_first);
+    for (const struct match *match = matches; match < matches + count; match++) {
+        if (is_placed[match->own] || is_taken[match->model]) continue;
+        is_placed[match->own] = is_taken[match->model] = true;
+        place(aligner, run.items[match->own], ids[match->model]);
+    }
+}
+
+static void place_namesakes(struct aligner *aligner, struct group group) {
+    for (size_t i = 0; i < group.count; i++)
+        describe(aligner, group.items[i]);
+    for (size_t from = 0; from < group.count;) {
+        struct group run = run_at(group, from);
+        qsort(run.items, run.count, sizeof(void *), by_content);
+        from += run.count;
+    }
+    struct group model = choose_model(group);
+    const evd_uuid *ids = model_ids(aligner, model);
+    for (size_t from = 0; from < group.count;) {
+        struct group run = run_at(group, from);
+        bool is_scored = run.items != model.items && model.count <= MOST_SCORED;
+        if (is_scored) place_by_score(aligner, run, model, ids);
+        for (size_t i = 0; !is_scored && i < run.count; i++)
+            place(aligner, run.items[i], ids[i]);
+        from += run.count;
+    }
+}
+
+static void place_in_order(struct aligner *aligner, struct group group) {
+    for (size_t i = 0, ordinal = 0; i < group.count; i++) {
+        ordinal = i > 0 && group.items[i - 1]->side == group.items[i]->side ? ordinal + 1 : 0;
+        place(aligner, group.items[i], made_id(aligner, group.items[i]->key, ordinal));
+    }
+}
+
+/* Targets of references are placed before the namesakes that they tell apart. */
+enum round { BY_NAME, BY_ANSWERS, BY_REFERENCES, ROUNDS };
+
+static enum round round_of(const struct aligner *aligner, struct group group) {
+    bool has_namesakes = false;
+    for (size_t i = 1; i < group.count; i++)
+        has_namesakes |= group.items[i - 1]->side == group.items[i]->side;
+    if (!has_namesakes || aligner->comparison->has_legacy_pairing) return BY_NAME;
+    for (size_t i = 0; i < group.count; i++)
+        for (size_t at = count_below(group.items[i]); at > 0; at--)
+            if (is_reference(aligner, group.items[i]->answer + at)) return BY_REFERENCES;
+    return BY_ANSWERS;
+}
+
+static int by_key(const void *a, const void *b) {
+    const struct instance *left = *(struct instance *const *)a, *right = *(struct instance *const *)b;
+    int order = evd_uuid_compare(left->key, right->key);
+    return order != 0 ? order : (left > right) - (left < right);
+}
+
+/* Place the instances whose paths have this length. Returns whether there are deeper ones. */
+static bool place_level(struct aligner *aligner, size_t depth) {
+    struct instance **level = EVD_NEW_ARRAY(aligner->arena, struct instance *, aligner->count + 1);
+    size_t count = 0;
+    bool has_deeper = false;
+    for (struct instance *instance = aligner->instances; instance < aligner->instances + aligner->count; instance++) {
+        if (instance->answer->path_count >= depth) identify_by_name(aligner, instance);
+        if (instance->answer->path_count == depth) level[count++] = instance;
+        has_deeper |= instance->answer->path_count > depth;
+    }
+    qsort(level, count, sizeof(void *), by_key);
+    for (enum round round = BY_NAME; round < ROUNDS; round++)
+        for (size_t from = 0; from < count;) {
+            struct group group = {level + from, 1};
+            while (from + group.count < count && evd_uuid_equal(level[from + group.count]->key, level[from]->key))
+                group.count++;
+            if (round_of(aligner, group) == round)
+                (round == BY_NAME ? place_in_order : place_namesakes)(aligner, group);
+            from += group.count;
+        }
+    return has_deeper;
+}
+
+static void check_resolution(const struct aligner *aligner, struct evd_errors *errors) {
+    const struct evd_resolution *resolution = aligner->resolution;
+    for (size_t i = 0; i < resolution->unpaired.count; i++)
+        if (!aligner->unpaired[i])
+            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/unpaired/%zu", i),
+                                  EVD_ERROR_UNKNOWN_ELEMENT);
+    for (size_t i = 0; i < resolution->pairs.count; i++) {
+        const struct instance *other = evd_uuid_map_get(&aligner->placed, resolution->pairs.items[i].same_as);
+        if (other == NULL || !evd_uuid_equal(other->frame, aligner->uses[i].frame) || aligner->uses[i].collides)
+            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/pairs/%zu", i),
+                                  EVD_ERROR_INVALID_PAIR);
+    }
+}
+
+static size_t count_elements(const struct evd_comparison *comparison) {
+    size_t count = 0;
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        for (size_t at = 0; at < comparison->candidates[i].count; at++) {
+            const struct evd_annotation_revision *revision = comparison->candidates[i].revisions[at];
+            count += evd_answer_is_element(revision->question, revision->path.items, revision->path.count);
+        }
+    return count;
+}
+
+struct evd_answer **evd_align(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                              struct evd_errors *errors) {
+    struct evd_arena *arena = errors->arena;
+    size_t elements = count_elements(comparison);
+    struct aligner aligner = {.comparison = comparison,
+                              .resolution = resolution,
+                              .arena = arena,
+                              .sides = EVD_NEW_ARRAY(arena, struct side, comparison->candidate_count),
+                              .instances = EVD_NEW_ARRAY(arena, struct instance, elements + 1),
+                              .uses = EVD_NEW_ARRAY(arena, struct pair_use, resolution->pairs.count + 1),
+                              .unpaired = EVD_NEW_ARRAY(arena, bool, resolution->unpaired.count + 1)};
+    struct evd_answer **aligned = EVD_NEW_ARRAY(arena, struct evd_answer *, comparison->candidate_count);
+    evd_uuid_map_init(&aligner.placed, arena, elements);
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        aligner.sides[i].candidate = &comparison->candidates[i];
+        collect(&aligner, &aligner.sides[i]);
+    }
+    for (size_t depth = 1; place_level(&aligner, depth);)
+        depth++;
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        const struct side *side = &aligner.sides[i];
+        aligned[i] = EVD_NEW_ARRAY(arena, struct evd_answer, side->candidate->count + 1);
+        for (size_t at = 0; at < side->candidate->count; at++)
+            aligned[i][at] = renamed(side, &side->answers[at], arena);
+    }
+    check_resolution(&aligner, errors);
+    return aligned;
+}

@@ -1,0 +1,267 @@
+#include "evidenced/domain/reconciliation/comparison.h"
+
+#include "domain/forms/answer_private.h"
+#include "domain/reconciliation/alignment.h"
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/forms/form_change.h"
+#include "evidenced/domain/sessions/draft.h"
+#include "evidenced/records/keys.h"
+
+enum { LETTERS = 26 };
+
+static const struct evd_text no_text;
+static const struct evd_resolution no_resolution;
+
+static evd_uuid context_of(const struct evd_answer *answer) {
+    return evd_answer_context(answer->question, answer->path, answer->path_count);
+}
+
+static bool same_value(const struct evd_answer *a, const struct evd_answer *b) {
+    struct evd_sha256 left = evd_answer_digest(a->value, no_text), right = evd_answer_digest(b->value, no_text);
+    return memcmp(left.bytes, right.bytes, sizeof left.bytes) == 0;
+}
+
+/* Options that a later version of the form mapped or removed. */
+
+struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
+                                       size_t at, struct evd_arena *arena) {
+    const struct evd_annotation_revision *from = candidate->revisions[at];
+    struct evd_answer answer = {.question = from->question,
+                                .path = from->path.items,
+                                .path_count = from->path.count,
+                                .value = &from->value,
+                                .notes = from->notes,
+                                .quotes = EVD_QUOTES_INIT(from->quotes)};
+    struct evd_answer_value value = from->value;
+    if (evd_form_history_map(comparison->history, candidate->form_version_seq, comparison->mapped_seq, from->question,
+                             &value, arena))
+        answer.value = evd_arena_copy(arena, &value, sizeof value);
+    return answer;
+}
+
+/* The first option of the answer that the published version of its question lacks; empty if there is none. */
+static struct evd_text removed_option(const struct evd_comparison *comparison, const struct evd_answer *answer) {
+    if (comparison->published == NULL) return no_text;
+    const struct evd_question *asked = evd_definition_question(comparison->pinned, answer->question);
+    const struct evd_question *now = evd_definition_question(comparison->published, answer->question);
+    if (asked == NULL || now == NULL || asked->options.count == 0 || now->options.count == 0) return no_text;
+    const struct evd_text *chosen = &answer->value->text;
+    size_t count = answer->value->kind == EVD_ANSWER_TEXT;
+    if (evd_answer_is_element(answer->question, answer->path, answer->path_count)) {
+        chosen = &answer->path[answer->path_count - 1].element;
+        count = 1;
+    } else if (answer->value->kind == EVD_ANSWER_TEXTS) {
+        chosen = answer->value->texts.items;
+        count = answer->value->texts.count;
+    }
+    for (size_t i = 0; i < count; i++)
+        if (!evd_question_offers(now, chosen[i])) return chosen[i];
+    return no_text;
+}
+
+const struct evd_definition *evd_comparison_definition(const struct evd_comparison *comparison,
+                                                       struct evd_arena *arena) {
+    for (size_t i = 0; comparison->published != NULL && i < comparison->candidate_count; i++) {
+        const struct evd_candidate *candidate = &comparison->candidates[i];
+        for (size_t at = 0; at < candidate->count; at++) {
+            struct evd_answer answer = evd_candidate_answer(comparison, candidate, at, arena);
+            if (answer.value != &candidate->revisions[at]->value || removed_option(comparison, &answer).size_bytes > 0)
+                return comparison->published;
+        }
+    }
+    return comparison->pinned;
+}
+
+/* Comparing. */
+
+static evd_uuid content_hash(evd_uuid salt, const struct evd_answer *answers, size_t count) {
+    evd_uuid sum = evd_uuid_nil();
+    for (size_t i = 0; i < count; i++) {
+        evd_uuid context = context_of(&answers[i]);
+        struct evd_sha256 digest = evd_revision_digest(answers[i].value, answers[i].notes, answers[i].quotes);
+        const struct evd_text parts[] = {
+            evd_uuid_part(&salt), evd_uuid_part(&context), {(const char *)digest.bytes, sizeof digest.bytes}};
+        evd_uuid hash = evd_uuid_derive("candidate", parts, 3);
+        for (size_t at = 0; at < sizeof sum.bytes; at++)
+            sum.bytes[at] ^= hash.bytes[at];
+    }
+    return sum;
+}
+
+static int by_order(const void *a, const void *b) {
+    return evd_uuid_compare(((const struct evd_candidate *)a)->order, ((const struct evd_candidate *)b)->order);
+}
+
+static void label_candidates(struct evd_comparison *comparison, struct evd_errors *errors) {
+    struct evd_answer **aligned = evd_align(comparison, &no_resolution, errors);
+    struct evd_candidate *candidates = comparison->candidates;
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        candidates[i].order = content_hash(comparison->task, aligned[i], candidates[i].count);
+    qsort(candidates, comparison->candidate_count, sizeof *candidates, by_order);
+    for (int i = 0; i < (int)comparison->candidate_count; i++)
+        candidates[i].label = i < LETTERS
+                                  ? evd_text_print(errors->arena, "%c", 'A' + i)
+                                  : evd_text_print(errors->arena, "%c%c", 'A' + i / LETTERS - 1, 'A' + i % LETTERS);
+}
+
+static int by_position(const void *a, const void *b) {
+    const struct evd_compared *left = a, *right = b;
+    int order = evd_answer_outermost_first(left->first, right->first);
+    return order != 0 ? order : (left->question > right->question) - (left->question < right->question);
+}
+
+static void add_to_row(struct evd_comparison *comparison, struct evd_uuid_map *rows, size_t candidate,
+                       const struct evd_answer *answer) {
+    const struct evd_question *question = evd_definition_question(comparison->definition, answer->question);
+    if (question == NULL) return;
+    evd_uuid context = context_of(answer);
+    struct evd_compared *row = evd_uuid_map_get(rows, context);
+    if (row == NULL) {
+        row = &comparison->rows[comparison->row_count++];
+        *row = (struct evd_compared){context, question, answer,
+                                     EVD_NEW_ARRAY(rows->arena, const struct evd_answer *, comparison->candidate_count),
+                                     true};
+        evd_uuid_map_put(rows, context, row);
+    }
+    row->answers[candidate] = answer;
+}
+
+void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                 struct evd_errors *errors) {
+    size_t total = 1, earlier_errors = errors->total;
+    struct evd_uuid_map rows;
+    comparison->row_count = 0;
+    if (comparison->candidate_count == 0) return;
+    label_candidates(comparison, errors);
+    struct evd_answer **aligned = evd_align(comparison, resolution == NULL ? &no_resolution : resolution, errors);
+    if (errors->total > earlier_errors) aligned = evd_align(comparison, &no_resolution, errors);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        total += comparison->candidates[i].count;
+    comparison->rows = EVD_NEW_ARRAY(errors->arena, struct evd_compared, total);
+    evd_uuid_map_init(&rows, errors->arena, total);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        for (size_t at = 0; at < comparison->candidates[i].count; at++)
+            add_to_row(comparison, &rows, i, &aligned[i][at]);
+    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
+        for (size_t i = 0; i < comparison->candidate_count; i++)
+            row->agreed = row->agreed && row->answers[i] != NULL && same_value(row->first, row->answers[i]);
+    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
+        row->agreed = row->agreed && removed_option(comparison, row->first).size_bytes == 0;
+    qsort(comparison->rows, comparison->row_count, sizeof *comparison->rows, by_position);
+}
+
+/* Resolving. */
+
+struct evd_draft_content evd_resolution_content(const struct evd_resolution *resolution) {
+    return (struct evd_draft_content){.answers = {resolution->answers.items, resolution->answers.count},
+                                      .withdrawn = {resolution->withdrawn.items, resolution->withdrawn.count}};
+}
+
+/* Distinct notes, one per line. False when they do not fit one answer, so the reconciler has to choose. */
+static bool merge_notes(const struct evd_compared *row, size_t candidates, struct evd_arena *arena,
+                        struct evd_text *ret_notes) {
+    struct evd_text merged = no_text;
+    for (size_t i = 0; i < candidates; i++) {
+        struct evd_text notes = row->answers[i]->notes;
+        size_t first = 0;
+        while (!evd_text_equal(row->answers[first]->notes, notes))
+            first++;
+        if (notes.size_bytes == 0 || first < i) continue;
+        merged = merged.size_bytes == 0
+                     ? notes
+                     : evd_text_print(arena, EVD_TEXT_FMT "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(merged), EVD_TEXT_ARG(notes));
+        if (merged.size_bytes > EVD_ANSWER_TEXT_BYTES) return false;
+    }
+    *ret_notes = merged;
+    return true;
+}
+
+static struct evd_quotes merge_quotes(const struct evd_compared *row, size_t candidates, struct evd_arena *arena) {
+    struct evd_quotes *lists = EVD_NEW_ARRAY(arena, struct evd_quotes, candidates);
+    for (size_t i = 0; i < candidates; i++)
+        lists[i] = row->answers[i]->quotes;
+    return evd_quotes_merge(lists, candidates, arena);
+}
+
+/* A Save may answer below an element that is still undecided. */
+static void check_saved(const struct evd_comparison *comparison, const struct evd_answer *answers, size_t count,
+                        struct evd_errors *errors) {
+    struct evd_pin *known = EVD_NEW_ARRAY(errors->arena, struct evd_pin, comparison->row_count);
+    struct evd_pin *given = EVD_NEW_ARRAY(errors->arena, struct evd_pin, count);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        known[i] = (struct evd_pin){comparison->rows[i].context, comparison->task};
+    for (size_t i = 0; i < count; i++)
+        given[i] = (struct evd_pin){context_of(&answers[i]), comparison->task};
+    (void)evd_pins_sort_changes(known, comparison->row_count);
+    struct evd_pins pins =
+        evd_pins_overlay((struct evd_pins){known, comparison->row_count}, given, count, errors->arena);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_text removed = removed_option(comparison, &answers[i]);
+        if (removed.size_bytes > 0 && comparison->definition != comparison->published)
+            evd_answer_note(&answers[i], evd_answer_pointer(&answers[i], errors->arena, "/value"),
+                            EVD_ERROR_OPTION_REMOVED, "options", no_text, removed, errors);
+        else
+            evd_answer_check(comparison->definition, &answers[i], pins, errors);
+    }
+}
+
+static void add_agreed(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                       struct evd_gold_answers *gold, struct evd_errors *errors) {
+    struct evd_arena *arena = errors->arena;
+    enum evd_gold_origin origin = comparison->candidate_count == 1 ? EVD_ORIGIN_SINGLE_REVIEWER : EVD_ORIGIN_UNANIMOUS;
+    struct evd_uuid_map given, withdrawn;
+    evd_uuid_map_init(&given, arena, gold->count);
+    evd_uuid_map_init(&withdrawn, arena, resolution->withdrawn.count);
+    for (size_t i = 0; i < gold->count; i++)
+        evd_uuid_map_put(&given, context_of(&gold->answers[i]), &gold->answers[i]);
+    for (size_t i = 0; i < resolution->withdrawn.count; i++) {
+        struct evd_answer_place *place = &resolution->withdrawn.items[i];
+        evd_uuid_map_put(&withdrawn, evd_answer_context(place->question, place->path.items, place->path.count), place);
+    }
+    struct evd_answer *answers = EVD_NEW_ARRAY(arena, struct evd_answer, comparison->row_count);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        answers[i] = *comparison->rows[i].first;
+    const bool *below = evd_answers_below(answers, comparison->row_count, resolution->withdrawn.items,
+                                          resolution->withdrawn.count, arena);
+    for (size_t i = 0; i < comparison->row_count; i++) {
+        const struct evd_compared *row = &comparison->rows[i];
+        const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
+        if (own != NULL && row->agreed && same_value(own, row->first)) gold->origins[own - gold->answers] = origin;
+        if (own != NULL || below[i] || evd_uuid_map_get(&withdrawn, row->context) != NULL) continue;
+        if (row->agreed && merge_notes(row, comparison->candidate_count, arena, &answers[i].notes)) {
+            answers[i].quotes = merge_quotes(row, comparison->candidate_count, arena);
+            gold->origins[gold->count] = origin;
+            gold->answers[gold->count++] = answers[i];
+        } else {
+            evd_answer_note(row->first, EVD_TEXT(""), EVD_ERROR_UNRESOLVED, "required", no_text, no_text, errors);
+        }
+    }
+}
+
+struct evd_gold_answers evd_resolve(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                                    bool completes, struct evd_errors *errors) {
+    if (resolution == NULL) resolution = &no_resolution;
+    struct evd_draft_content content = evd_resolution_content(resolution);
+    size_t most = comparison->row_count + content.answers.count;
+    struct evd_gold_answers gold = {EVD_NEW_ARRAY(errors->arena, struct evd_answer, most),
+                                    EVD_NEW_ARRAY(errors->arena, enum evd_gold_origin, most), 0};
+    evd_draft_check_places(&content, EVD_TEXT("/resolution"), errors);
+    if (errors->total > 0) return gold;
+    for (; gold.count < content.answers.count; gold.count++) {
+        const struct evd_answer_change *given = &content.answers.items[gold.count];
+        gold.origins[gold.count] = EVD_ORIGIN_RECONCILED;
+        gold.answers[gold.count] =
+            (struct evd_answer){.question = given->question,
+                                .path = given->path.items,
+                                .path_count = given->path.count,
+                                .value = &given->value,
+                                .notes = given->notes,
+                                .quotes = EVD_QUOTES_INIT(given->quotes),
+                                .pointer = evd_text_print(errors->arena, "/resolution/answers/%zu", gold.count)};
+    }
+    check_saved(comparison, gold.answers, gold.count, errors);
+    if (!completes) return gold;
+    add_agreed(comparison, resolution, &gold, errors);
+    if (errors->total == 0) evd_answers_check_complete(comparison->definition, gold.answers, gold.count, errors);
+    return gold;
+}

@@ -1,0 +1,520 @@
+#include "evidenced/domain/results/flow.h"
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/base/sha256.h"
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/studies/link.h"
+#include "evidenced/records/json.h"
+
+#include <assert.h>
+
+enum { MAX_PARTS = 200, MAX_WARNINGS = 18, MAX_REPEAT_WARNINGS = 10, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
+enum column { DATABASES, OTHER_METHODS, COLUMNS };
+
+const char *const evd_flow_keys[] = {
+#define EVD_FLOW_COUNT(name, total, key, label) key,
+#include "evidenced/domain/results/flow.def"
+#undef EVD_FLOW_COUNT
+    NULL};
+
+static const struct {
+    enum evd_flow_key total;
+    const char *label;
+} definitions[] = {
+#define EVD_FLOW_COUNT(name, total, key, label) {EVD_FLOW_##total, label},
+#include "evidenced/domain/results/flow.def"
+#undef EVD_FLOW_COUNT
+};
+
+static const enum evd_flow_key of_other_methods[EVD_FLOW_NONE] = {
+    [EVD_FLOW_DUPLICATES] = EVD_FLOW_OTHER_DUPLICATES,     [EVD_FLOW_AUTOMATION] = EVD_FLOW_OTHER_REMOVED,
+    [EVD_FLOW_REMOVED] = EVD_FLOW_OTHER_REMOVED,           [EVD_FLOW_UNSCREENED] = EVD_FLOW_OTHER_UNSCREENED,
+    [EVD_FLOW_SCREENED_OUT] = EVD_FLOW_OTHER_SCREENED_OUT, [EVD_FLOW_NOT_RETRIEVED] = EVD_FLOW_OTHER_NOT_RETRIEVED,
+    [EVD_FLOW_UNASSESSED] = EVD_FLOW_OTHER_UNASSESSED,     [EVD_FLOW_EXCLUDED] = EVD_FLOW_OTHER_EXCLUDED,
+    [EVD_FLOW_INCLUDED] = EVD_FLOW_OTHER_INCLUDED};
+
+static const struct evd_text no_label = EVD_TEXT_INIT(EVD_FLOW_NO_LABEL), overflow_label = EVD_TEXT_INIT("Other");
+static const struct evd_flow_result duplicate = {.key = EVD_FLOW_DUPLICATES, .reason = {NULL, 0}},
+                                    unusable = {EVD_FLOW_REMOVED, EVD_TEXT_INIT("Incomplete or unreadable")};
+
+struct source {
+    enum evd_flow_key key;
+    struct evd_text name;
+    bool is_ignored; /* an update or an undone import: counts only for studies without another record */
+};
+
+/* What the previous version of the review made of a study. */
+enum past { WAS_FOUND = 1, WAS_WAITING = 2, WAS_INCLUDED = 4 };
+
+struct counted_study {
+    evd_uuid id, merged_into, main_report;
+    unsigned past;   /* enum past, of itself and then of its aliases too */
+    bool is_counted; /* a main report: its study is */
+    struct evd_flow_result result;
+    const struct source *source;
+    uint32_t records[COLUMNS];
+    struct counted_study *representative[COLUMNS]; /* itself, or else an alias, with a record in that column */
+    struct counted_study *next;
+};
+
+struct evd_flow_tally {
+    struct evd_arena *arena;
+    struct evd_flow_count counts[EVD_FLOW_NONE];
+    struct evd_buffer entries;
+    struct evd_uuid_map sources, files, studies_by_id;
+    struct evd_text warnings[MAX_WARNINGS];
+    size_t warning_count;
+    struct counted_study *studies;
+    size_t study_count;
+    bool is_importing;
+    struct {
+        const struct evd_flow_report *report; /* NULL: this is no update */
+        struct evd_uuid_map waiting, included;
+        int64_t listed_studies, listed_reports;
+        int64_t reopened; /* its records that are counted again */
+    } previous;
+    int64_t unextracted; /* included studies whose main report is not included */
+};
+
+struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena) {
+    struct evd_flow_tally *tally = EVD_NEW(arena, struct evd_flow_tally);
+    tally->arena = arena;
+    evd_buffer_init(&tally->entries, arena, EVD_KIB);
+    evd_uuid_map_init(&tally->sources, arena, EXPECTED_SOURCES);
+    evd_uuid_map_init(&tally->files, arena, EXPECTED_SOURCES);
+    evd_uuid_map_init(&tally->studies_by_id, arena, EXPECTED_STUDIES);
+    for (size_t i = 0; i < EVD_FLOW_NONE; i++) {
+        tally->counts[i].key = evd_text_from(evd_flow_keys[i]);
+        tally->counts[i].label = evd_text_from(definitions[i].label);
+    }
+    return tally;
+}
+
+struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label) {
+    struct evd_flow_entry entry = {.study = study, .key = (uint8_t)key};
+    struct evd_sha256 hash = evd_sha256_of(label.bytes, label.size_bytes);
+    memcpy(entry.label_hash, hash.bytes, sizeof entry.label_hash);
+    return entry;
+}
+
+bool evd_flow_adds_to(enum evd_flow_key key, enum evd_flow_key total) {
+    while (key < EVD_FLOW_NONE && key != total)
+        key = definitions[key].total;
+    return key == total;
+}
+
+static bool is_waiting(enum evd_flow_key key) {
+    return key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED || key == EVD_FLOW_OTHER_UNSCREENED ||
+           key == EVD_FLOW_OTHER_UNASSESSED;
+}
+
+void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report,
+                           struct evd_text entries) {
+    tally->previous.report = report;
+    evd_uuid_map_init(&tally->previous.waiting, tally->arena, EXPECTED_SOURCES);
+    evd_uuid_map_init(&tally->previous.included, tally->arena, EXPECTED_SOURCES);
+    struct evd_flow_entry entry;
+    for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
+        memcpy(&entry, entries.bytes + at, sizeof entry);
+        bool is_report = evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_REPORTS);
+        tally->previous.listed_reports += is_report;
+        tally->previous.listed_studies += evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_STUDIES);
+        if (is_report) evd_uuid_map_put(&tally->previous.included, entry.study, tally);
+        if (is_waiting(entry.key)) evd_uuid_map_put(&tally->previous.waiting, entry.study, tally);
+    }
+}
+
+static bool is_previous(const struct evd_flow_tally *tally, int64_t time_ms) {
+    return tally->previous.report != NULL && time_ms <= evd_flow_report_end_ms(tally->previous.report);
+}
+
+static unsigned past_of(const struct evd_flow_tally *tally, const struct evd_study *study) {
+    if (!is_previous(tally, study->added_at)) return 0;
+    if (evd_uuid_map_get(&tally->previous.included, study->base.id) != NULL) return WAS_FOUND | WAS_INCLUDED;
+    return evd_uuid_map_get(&tally->previous.waiting, study->base.id) != NULL ? WAS_FOUND | WAS_WAITING : WAS_FOUND;
+}
+
+static struct evd_flow_part *part_of(struct evd_flow_count *count, struct evd_text label, struct evd_arena *arena) {
+    if (count->parts.items == NULL) count->parts.items = EVD_NEW_ARRAY(arena, struct evd_flow_part, MAX_PARTS + 1);
+    for (size_t i = 0; i < count->parts.count; i++)
+        if (evd_text_equal(count->parts.items[i].label, label)) return &count->parts.items[i];
+    if (count->parts.count >= MAX_PARTS && !evd_text_equal(label, overflow_label))
+        return part_of(count, overflow_label, arena);
+    count->parts.items[count->parts.count].label = evd_text_copy(arena, label);
+    return &count->parts.items[count->parts.count++];
+}
+
+struct evd_text evd_flow_label(struct evd_text text) {
+    text = evd_text_cut(evd_text_trim(text), EVD_LIMIT_NAME_BYTES);
+    return text.size_bytes == 0 ? no_label : text;
+}
+
+/* A nil study: the records are counted but cannot be listed. */
+static void add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_text label, evd_uuid study, int64_t n) {
+    if (n == 0) return;
+    struct evd_flow_part *part = part_of(&tally->counts[key], evd_flow_label(label), tally->arena);
+    struct evd_flow_entry entry = evd_flow_entry_of(study, key, part->label);
+    int64_t listed = evd_uuid_is_nil(study) ? 0 : n;
+    part->n += n;
+    for (int64_t i = 0; i < listed; i++)
+        evd_buffer_add(&tally->entries, &entry, sizeof entry);
+    for (; key != EVD_FLOW_NONE; key = definitions[key].total) {
+        tally->counts[key].n += n;
+        tally->counts[key].unlisted += n - listed;
+    }
+}
+
+static void add_result(struct evd_flow_tally *tally, enum column column, struct evd_flow_result result, evd_uuid study,
+                       int64_t n) {
+    add(tally, column == DATABASES ? result.key : of_other_methods[result.key], result.reason, study, n);
+}
+
+static enum column column_of(const struct source *source) {
+    return source->key == EVD_FLOW_DATABASES || source->key == EVD_FLOW_REGISTERS ? DATABASES : OTHER_METHODS;
+}
+
+static void add_unlisted(struct evd_flow_tally *tally, const struct source *source, struct evd_flow_result result,
+                         int64_t n) {
+    if (source->is_ignored) return;
+    add(tally, source->key, source->name, evd_uuid_nil(), n);
+    add_result(tally, column_of(source), result, evd_uuid_nil(), n);
+}
+
+static enum evd_flow_key key_of_source(struct evd_name type) {
+    static const enum evd_flow_key keys[EVD_END_OF_source_type] = {[EVD_NONE_OF_source_type] = EVD_FLOW_DATABASES,
+                                                                   [EVD_FROM_DATABASE] = EVD_FLOW_DATABASES,
+                                                                   [EVD_FROM_REGISTER] = EVD_FLOW_REGISTERS,
+                                                                   [EVD_FROM_WEBSITE] = EVD_FLOW_WEBSITES,
+                                                                   [EVD_FROM_ORGANISATION] = EVD_FLOW_ORGANISATIONS,
+                                                                   [EVD_FROM_CITATIONS] = EVD_FLOW_CITATIONS,
+                                                                   [EVD_FROM_UPDATE] = EVD_FLOW_DATABASES};
+    return keys[type.value];
+}
+
+static struct source *source_of(struct evd_flow_tally *tally, evd_uuid import) {
+    struct source *source = evd_uuid_map_get(&tally->sources, import);
+    if (source != NULL) return source;
+    source = EVD_NEW(tally->arena, struct source);
+    source->key = EVD_FLOW_DATABASES;
+    evd_uuid_map_put(&tally->sources, import, source);
+    return source;
+}
+
+void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source) {
+    struct source *counted = source_of(tally, source->base.id);
+    *counted = (struct source){key_of_source(source->type), evd_text_copy(tally->arena, source->name),
+                               !evd_flow_counts_source(source)};
+    if (!is_previous(tally, source->at)) add_unlisted(tally, counted, unusable, source->skipped);
+}
+
+bool evd_flow_counts_import(const struct evd_operation *import) {
+    return !import->dry_run && import->status.value != EVD_OPERATION_REFUSED && evd_uuid_is_nil(import->undone_by);
+}
+
+bool evd_flow_counts_source(const struct evd_import_source *source) {
+    return source == NULL || source->type.value != EVD_FROM_UPDATE;
+}
+
+static void warn(struct evd_flow_tally *tally, struct evd_text sentence) {
+    assert(tally->warning_count < MAX_WARNINGS);
+    tally->warnings[tally->warning_count++] = sentence;
+}
+
+static void add_file(struct evd_flow_tally *tally, struct source *source, const struct evd_operation *import) {
+    if (source->is_ignored || import->report == NULL || evd_uuid_is_nil(import->report->file_digest)) return;
+    if (evd_uuid_map_get(&tally->files, import->report->file_digest) == NULL) {
+        evd_uuid_map_put(&tally->files, import->report->file_digest, source);
+    } else if (tally->warning_count < MAX_REPEAT_WARNINGS) {
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        evd_uuid_format(import->base.id, id);
+        struct evd_text name = source->name.size_bytes == 0 ? no_label : source->name;
+        warn(tally, evd_text_print(tally->arena,
+                                   "Import %s (" EVD_TEXT_FMT ") repeats an earlier file, so its records are counted "
+                                   "twice. Undo it, or give it the source type \"update\".",
+                                   id, EVD_TEXT_ARG(name)));
+    }
+}
+
+void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation) {
+    if (operation->kind.value != EVD_OPERATION_IMPORT || operation->dry_run) return;
+    struct source *source = source_of(tally, operation->base.id);
+    if (source->name.size_bytes == 0) source->name = evd_text_copy(tally->arena, operation->source);
+    source->is_ignored |= !evd_flow_counts_import(operation);
+    tally->is_importing |= operation->status.value == EVD_OPERATION_RUNNING;
+    if (is_previous(tally, operation->requested_at)) return;
+    add_file(tally, source, operation);
+    if (operation->skip_refused) add_unlisted(tally, source, unusable, operation->refused);
+    /* The first release stored no citations for matched rows. */
+    if (operation->report == NULL) add_unlisted(tally, source, duplicate, operation->matched);
+}
+
+static void add_record(struct evd_flow_tally *tally, struct counted_study *study, const struct source *source) {
+    add(tally, source->key, source->name, study->id, 1);
+    study->records[column_of(source)]++;
+    study->representative[column_of(source)] = study;
+}
+
+void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *study, struct evd_flow_result result) {
+    struct counted_study *counted = EVD_NEW(tally->arena, struct counted_study);
+    if (result.reason.size_bytes > 0) result.reason = evd_text_copy(tally->arena, result.reason);
+    *counted = (struct counted_study){.id = study->base.id,
+                                      .main_report = evd_link_main(study),
+                                      .past = past_of(tally, study),
+                                      .result = result,
+                                      .source = source_of(tally, study->imported_by),
+                                      .next = tally->studies};
+    if (study->removed != NULL) counted->merged_into = study->removed->merged_into;
+    tally->studies = counted;
+    tally->study_count++;
+    evd_uuid_map_put(&tally->studies_by_id, counted->id, counted);
+    if (!counted->source->is_ignored && counted->past == 0) add_record(tally, counted, counted->source);
+}
+
+void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation) {
+    if (evd_uuid_equal(citation->base.id, citation->study)) return; /* counted with the study it added */
+    struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, citation->study);
+    const struct source *source = source_of(tally, citation->import);
+    if (study != NULL && !source->is_ignored && !is_previous(tally, citation->added_at))
+        add_record(tally, study, source);
+}
+
+void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_step *step, int64_t begun_ms) {
+    static const struct {
+        enum evd_flow_key key;
+        bool has_source;
+    } kinds[EVD_END_OF_external_step_kind] = {
+        [EVD_EXTERNAL_DUPLICATES] = {EVD_FLOW_DUPLICATES, true},
+        [EVD_EXTERNAL_AUTOMATION] = {EVD_FLOW_AUTOMATION, true},
+        [EVD_EXTERNAL_REMOVED] = {EVD_FLOW_REMOVED, true},
+        [EVD_EXTERNAL_SCREENED_OUT] = {EVD_FLOW_SCREENED_OUT, true},
+        [EVD_EXTERNAL_NOT_RETRIEVED] = {EVD_FLOW_NOT_RETRIEVED, true},
+        [EVD_EXTERNAL_EXCLUDED] = {EVD_FLOW_EXCLUDED, true},
+        [EVD_EXTERNAL_ADDITIONAL_REPORTS] = {EVD_FLOW_ADDITIONAL_REPORTS, false},
+        [EVD_EXTERNAL_PREVIOUS_STUDIES] = {EVD_FLOW_PREVIOUS_STUDIES, false},
+        [EVD_EXTERNAL_PREVIOUS_REPORTS] = {EVD_FLOW_PREVIOUS_REPORTS, false},
+        [EVD_EXTERNAL_POOLED_STUDIES] = {EVD_FLOW_POOLED_STUDIES, false},
+        [EVD_EXTERNAL_POOLED_REPORTS] = {EVD_FLOW_POOLED_REPORTS, false},
+    };
+    struct source source = {.key = key_of_source(step->source_type), .name = step->source};
+    struct evd_flow_result result = {kinds[step->kind.value].key, step->reason};
+    /* The meta-analysis covers the whole review, so a correction of it belongs to the update. */
+    bool is_pooled = result.key == EVD_FLOW_POOLED_STUDIES || result.key == EVD_FLOW_POOLED_REPORTS;
+    if (is_previous(tally, is_pooled ? step->at : begun_ms)) return;
+    if (kinds[step->kind.value].has_source)
+        add_unlisted(tally, &source, result, step->count);
+    else if (step->kind.value != EVD_NONE_OF_external_step_kind)
+        add(tally, result.key, no_label, evd_uuid_nil(), step->count);
+}
+
+/* Bounded, in case damaged aliases form a cycle. */
+static struct counted_study *primary_of(const struct evd_flow_tally *tally, struct counted_study *study) {
+    for (size_t depth = 0; depth < tally->study_count; depth++) {
+        struct counted_study *next = evd_uuid_map_get(&tally->studies_by_id, study->merged_into);
+        if (next == NULL) break;
+        study = next;
+    }
+    return study;
+}
+
+static bool is_still_included(const struct counted_study *study) {
+    return (study->past & WAS_INCLUDED) != 0 && study->result.key == EVD_FLOW_INCLUDED;
+}
+
+/* Did the previous version settle the study, in a way that leaves nothing to report now? */
+static bool is_settled(const struct counted_study *study) {
+    if (study->past == 0) return false;
+    if (study->result.key == EVD_FLOW_INCLUDED) return is_still_included(study);
+    return (study->past & WAS_WAITING) == 0 && !is_waiting(study->result.key);
+}
+
+/* One record of a study and its aliases goes on, from a database or register if possible. The rest are duplicates. */
+static void add_primary(struct evd_flow_tally *tally, struct counted_study *study) {
+    if (study->representative[DATABASES] == NULL && study->representative[OTHER_METHODS] == NULL) {
+        add_record(tally, study, study->source);
+        tally->previous.reopened += study->past != 0;
+    }
+    enum column column = study->representative[DATABASES] != NULL ? DATABASES : OTHER_METHODS;
+    study->representative[column]->records[column]--;
+    add_result(tally, column, study->result, study->id, 1);
+}
+
+/* A study is counted with the first of its included reports. */
+static void add_included(struct evd_flow_tally *tally, struct counted_study *report) {
+    struct counted_study *main = evd_uuid_map_get(&tally->studies_by_id, report->main_report);
+    bool is_old = is_still_included(report);
+    if (main == NULL) main = report;
+    add(tally, is_old ? EVD_FLOW_PREVIOUS_REPORTS : EVD_FLOW_NEW_REPORTS, no_label, report->id, 1);
+    if (!main->is_counted) {
+        add(tally, is_old ? EVD_FLOW_PREVIOUS_STUDIES : EVD_FLOW_NEW_STUDIES, no_label, report->id, 1);
+        tally->unextracted += main->result.key != EVD_FLOW_INCLUDED;
+    } else if (!is_old) {
+        add(tally, EVD_FLOW_ADDITIONAL_REPORTS, no_label, report->id, 1);
+    }
+    main->is_counted = true;
+}
+
+/* Previous reports come before new ones, and main reports before linked ones. */
+static int rank_of(const struct counted_study *report) {
+    return 2 * !is_still_included(report) + !evd_uuid_is_nil(report->main_report);
+}
+
+static int by_rank(const void *a, const void *b) {
+    const struct counted_study *left = *(struct counted_study *const *)a, *right = *(struct counted_study *const *)b;
+    return rank_of(left) != rank_of(right) ? rank_of(left) - rank_of(right) : evd_uuid_compare(left->id, right->id);
+}
+
+static void add_all_included(struct evd_flow_tally *tally) {
+    struct counted_study **reports = EVD_NEW_ARRAY(tally->arena, struct counted_study *, tally->study_count + 1);
+    size_t count = 0;
+    for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
+        if (evd_uuid_is_nil(study->merged_into) && study->result.key == EVD_FLOW_INCLUDED) reports[count++] = study;
+    qsort(reports, count, sizeof(void *), by_rank);
+    for (size_t i = 0; i < count; i++)
+        add_included(tally, reports[i]);
+}
+
+static void add_results(struct evd_flow_tally *tally) {
+    for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
+        struct counted_study *primary = primary_of(tally, study);
+        primary->past |= study->past;
+        for (enum column column = DATABASES; column < COLUMNS; column++)
+            if (primary->representative[column] == NULL)
+                primary->representative[column] = study->representative[column];
+    }
+    for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
+        if (evd_uuid_is_nil(study->merged_into) && !is_settled(study)) add_primary(tally, study);
+    add_all_included(tally);
+    for (const struct counted_study *study = tally->studies; study != NULL; study = study->next)
+        for (enum column column = DATABASES; column < COLUMNS; column++)
+            add_result(tally, column, duplicate, study->id, study->records[column]);
+}
+
+/* Adds what the previous version entered by hand, and says how the review has departed from that version. */
+static void finish_previous(struct evd_flow_tally *tally) {
+    const struct evd_flow_count *then = tally->previous.report->flow->counts.items;
+    const struct evd_flow_count *studies = &then[EVD_FLOW_TOTAL_STUDIES], *reports = &then[EVD_FLOW_TOTAL_REPORTS];
+    struct evd_flow_count *now = tally->counts;
+    int64_t kept_studies = now[EVD_FLOW_PREVIOUS_STUDIES].n - now[EVD_FLOW_PREVIOUS_STUDIES].unlisted,
+            kept_reports = now[EVD_FLOW_PREVIOUS_REPORTS].n - now[EVD_FLOW_PREVIOUS_REPORTS].unlisted;
+    /* Its additional reports were entered as a number. Links made since take their place. */
+    int64_t additional = tally->previous.listed_studies + studies->unlisted - studies->n;
+    int64_t linked = kept_reports - kept_studies - (tally->previous.listed_reports - tally->previous.listed_studies);
+    if (linked > 0) additional = additional > linked ? additional - linked : 0;
+    if (additional >= kept_studies) additional = kept_studies == 0 ? 0 : kept_studies - 1;
+    add(tally, EVD_FLOW_PREVIOUS_STUDIES, no_label, evd_uuid_nil(), studies->unlisted);
+    add(tally, EVD_FLOW_PREVIOUS_REPORTS, no_label, evd_uuid_nil(), reports->unlisted);
+    now[EVD_FLOW_PREVIOUS_STUDIES].n -= additional;
+    now[EVD_FLOW_TOTAL_STUDIES].n -= additional;
+    kept_studies += studies->unlisted - additional;
+    kept_reports += reports->unlisted;
+    if (kept_studies != studies->n || kept_reports != reports->n)
+        warn(tally, evd_text_print(tally->arena,
+                                   "Decisions, merges or links have changed since the previous version. Its studies: "
+                                   "%lld then, %lld still included. Its reports: %lld then, %lld still included.",
+                                   (long long)studies->n, (long long)kept_studies, (long long)reports->n,
+                                   (long long)kept_reports));
+    if (tally->previous.reopened > 0)
+        warn(tally, evd_text_print(tally->arena,
+                                   "Records of earlier searches that are counted again, because the previous version "
+                                   "had not decided on them or the decision has changed: %lld.",
+                                   (long long)tally->previous.reopened));
+}
+
+static void check_links(struct evd_flow_tally *tally) {
+    const struct evd_flow_count *additional = &tally->counts[EVD_FLOW_ADDITIONAL_REPORTS];
+    if (tally->unextracted > 0)
+        warn(tally, evd_text_print(tally->arena,
+                                   "Included studies that nobody extracts, because their main report is not included: "
+                                   "%lld. Make an included report the main one.",
+                                   (long long)tally->unextracted));
+    if (additional->unlisted > 0 && additional->n > additional->unlisted)
+        warn(tally, EVD_TEXT("Additional reports are both linked and entered as a step. Withdraw the step if it "
+                             "counts the same reports."));
+}
+
+static int largest_first(const void *a, const void *b) {
+    const struct evd_flow_part *left = a, *right = b;
+    return left->n != right->n ? (left->n < right->n) - (left->n > right->n)
+                               : evd_text_compare(left->label, right->label);
+}
+
+static int by_bytes(const void *a, const void *b) {
+    return memcmp(a, b, sizeof(struct evd_flow_entry));
+}
+
+/* Do the numbers that were entered by hand fit the counted ones? Warns about each that does not. */
+static bool check_entered_counts(struct evd_flow_tally *tally, int64_t most_additional) {
+    const struct evd_flow_count *counts = tally->counts;
+    int64_t pooled_reports = counts[EVD_FLOW_POOLED_REPORTS].n, reports = counts[EVD_FLOW_NEW_REPORTS].n;
+    const struct {
+        enum evd_flow_key key;
+        int64_t most;
+    } bounds[] = {
+        {EVD_FLOW_ADDITIONAL_REPORTS, most_additional},
+        {EVD_FLOW_POOLED_STUDIES, pooled_reports > 0 && pooled_reports < counts[EVD_FLOW_TOTAL_STUDIES].n
+                                      ? pooled_reports
+                                      : counts[EVD_FLOW_TOTAL_STUDIES].n},
+        /* Earlier studies have a report each, even if nobody entered their number. */
+        {EVD_FLOW_POOLED_REPORTS, counts[EVD_FLOW_PREVIOUS_REPORTS].n > 0
+                                      ? counts[EVD_FLOW_TOTAL_REPORTS].n
+                                      : reports + counts[EVD_FLOW_PREVIOUS_STUDIES].n},
+    };
+    size_t before = tally->warning_count;
+    for (size_t i = 0; i < sizeof bounds / sizeof *bounds; i++)
+        if (counts[bounds[i].key].n > bounds[i].most)
+            warn(tally, evd_text_print(tally->arena, "%s: %lld were entered, but the other numbers allow at most %lld.",
+                                       definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
+                                       (long long)bounds[i].most));
+    return tally->warning_count == before;
+}
+
+struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
+                                 struct evd_text *ret_entries) {
+    struct evd_flow_count *counts = tally->counts;
+    add_results(tally);
+    if (tally->previous.report != NULL) finish_previous(tally);
+    check_links(tally);
+    /* Additional reports may be recorded before they are included. At least one study remains. */
+    int64_t additional = counts[EVD_FLOW_ADDITIONAL_REPORTS].unlisted, most = counts[EVD_FLOW_NEW_STUDIES].n;
+    int64_t linked = counts[EVD_FLOW_ADDITIONAL_REPORTS].n - additional;
+    if (most > 0 && tally->previous.listed_studies == 0) most--;
+    if (additional > most) additional = most;
+    counts[EVD_FLOW_NEW_STUDIES].n -= additional;
+    counts[EVD_FLOW_TOTAL_STUDIES].n -= additional;
+    for (struct evd_flow_count *count = counts; count < counts + EVD_FLOW_NONE; count++) {
+        if (count->parts.count == 1 && evd_text_equal(count->parts.items[0].label, no_label)) count->parts.count = 0;
+        if (count->parts.count > 1)
+            qsort(count->parts.items, count->parts.count, sizeof *count->parts.items, largest_first);
+    }
+    qsort(tally->entries.bytes, tally->entries.size_bytes / sizeof(struct evd_flow_entry),
+          sizeof(struct evd_flow_entry), by_bytes);
+    *ret_entries = evd_buffer_text(&tally->entries);
+    int64_t unfinished = counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n +
+                         counts[EVD_FLOW_OTHER_UNSCREENED].n + counts[EVD_FLOW_OTHER_UNASSESSED].n;
+    bool is_consistent = check_entered_counts(tally, linked + most) && tally->unextracted == 0;
+    struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
+                            .warnings = {tally->warnings, tally->warning_count},
+                            .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},
+                            .counts = {counts, EVD_FLOW_NONE},
+                            .studies_digest = evd_flow_entries_digest(*ret_entries, tally->arena)};
+    if (tally->previous.report != NULL) flow.previous = tally->previous.report->base.id;
+    for (size_t i = 0; i < rules->count; i++)
+        flow.profiles.items[i] = rules->profiles[i].head->base.id;
+    return evd_arena_copy(tally->arena, &flow, sizeof flow);
+}
+
+struct evd_text evd_flow_entries_digest(struct evd_text entries, struct evd_arena *arena) {
+    struct evd_sha256 digest = evd_sha256_of(entries.bytes, entries.size_bytes);
+    struct evd_buffer hex;
+    evd_buffer_init(&hex, arena, 2 * sizeof digest.bytes);
+    for (size_t i = 0; i < sizeof digest.bytes; i++)
+        evd_buffer_print(&hex, "%02x", digest.bytes[i]);
+    return evd_buffer_text(&hex);
+}
+
+struct evd_text evd_flow_digest(const struct evd_flow *flow, struct evd_arena *arena) {
+    struct evd_buffer json;
+    evd_buffer_init(&json, arena, 8 * EVD_KIB);
+    evd_json_write(&evd_type_flow, flow, &json);
+    return evd_flow_entries_digest(evd_buffer_text(&json), arena);
+}

@@ -1,0 +1,178 @@
+#include "evidenced/domain/results/study_label.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/base/ascii.h"
+#include "evidenced/base/uuid_map.h"
+
+#include <utf8proc.h>
+
+enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26 };
+enum { MOST_DECOMPOSED = 4 };
+
+static struct evd_text before_any(struct evd_text text, const char *separators) {
+    size_t end = 0;
+    while (end < text.size_bytes && strchr(separators, text.bytes[end]) == NULL)
+        end++;
+    return (struct evd_text){text.bytes, end};
+}
+
+static struct evd_text take_word(struct evd_text *rest) {
+    struct evd_text word = before_any(*rest, " \t\r\n");
+    if (word.size_bytes > 0)
+        *rest = evd_text_trim((struct evd_text){rest->bytes + word.size_bytes, rest->size_bytes - word.size_bytes});
+    else
+        rest->size_bytes = 0;
+    return word;
+}
+
+/* At the start of a name, "WHO" and "LI" are not initials, but "J" and "J.A." are. */
+static bool is_initials(struct evd_text word, bool is_first) {
+    size_t letters = 0, dots = 0;
+    for (size_t at = 0; at < word.size_bytes;) {
+        int32_t code;
+        utf8proc_ssize_t size =
+            utf8proc_iterate((const uint8_t *)word.bytes + at, (utf8proc_ssize_t)(word.size_bytes - at), &code);
+        if (size < 1) return false;
+        bool is_letter = utf8proc_category(code) == UTF8PROC_CATEGORY_LU;
+        if (!is_letter && code != '.' && code != '-') return false;
+        letters += is_letter;
+        dots += code == '.';
+        at += (size_t)size;
+    }
+    return letters > 0 && letters <= MOST_INITIALS && (!is_first || letters == 1 || dots > 0);
+}
+
+static bool is_any(struct evd_text word, const char *const *words) {
+    while (*words != NULL && !evd_text_equal(word, evd_text_from(*words)))
+        words++;
+    return *words != NULL;
+}
+
+/* The words after the initials, or else those before them. */
+static struct evd_text surname_of(struct evd_text authors) {
+    static const char *const ends[] = {"et", "Jr", "Jr.", "Sr", "Sr.", "2nd", "3rd", NULL};
+    static const char *const joins[] = {"and", "&", NULL};
+    struct evd_text rest = evd_text_trim(before_any(evd_text_trim(authors), ",;\r\n")), name = {rest.bytes, 0};
+    bool has_initials = false, starts_anew = true;
+    for (bool is_first = true; rest.size_bytes > 0; is_first = false) {
+        struct evd_text word = take_word(&rest);
+        if ((!is_first && is_any(word, ends)) || (has_initials && is_any(word, joins))) break;
+        if (is_initials(word, is_first)) {
+            has_initials = starts_anew = true;
+            continue;
+        }
+        if (starts_anew) name.bytes = word.bytes;
+        starts_anew = false;
+        name.size_bytes = (size_t)(word.bytes + word.size_bytes - name.bytes);
+    }
+    return name;
+}
+
+static struct evd_text first_words(struct evd_text title) {
+    struct evd_text rest = evd_text_trim(title), start = {rest.bytes, 0};
+    for (int i = 0; i < TITLE_WORDS && rest.size_bytes > 0; i++) {
+        struct evd_text word = take_word(&rest);
+        start.size_bytes = (size_t)(word.bytes + word.size_bytes - start.bytes);
+    }
+    return start;
+}
+
+/* Cut between words, where it has any. */
+static struct evd_text shortened(struct evd_text name) {
+    if (name.size_bytes <= NAME_BYTES) return name;
+    size_t end = NAME_BYTES;
+    while (end > 0 && name.bytes[end] != ' ')
+        end--;
+    return evd_text_trim(evd_text_cut(name, end > 0 ? end : NAME_BYTES));
+}
+
+struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {
+    struct evd_text name = surname_of(study->authors);
+    if (name.size_bytes == 0) name = evd_text_trim(study->custom_id);
+    if (name.size_bytes == 0) name = first_words(study->title);
+    if (name.size_bytes == 0) name = EVD_TEXT("Anonymous");
+    name = shortened(name);
+    if (study->year == 0) return evd_text_print(arena, EVD_TEXT_FMT " n.d.", EVD_TEXT_ARG(name));
+    return evd_text_print(arena, EVD_TEXT_FMT " %d", EVD_TEXT_ARG(name), (int)study->year);
+}
+
+static int lower(char c) {
+    return (uint8_t)evd_ascii_lower(c);
+}
+
+/* The next letter, in lower case and without its accent; -1 at the end. */
+static int32_t take_letter(struct evd_text *rest) {
+    const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_STRIPMARK | UTF8PROC_CASEFOLD;
+    while (rest->size_bytes > 0) {
+        int32_t code, letters[MOST_DECOMPOSED];
+        utf8proc_ssize_t size =
+            utf8proc_iterate((const uint8_t *)rest->bytes, (utf8proc_ssize_t)rest->size_bytes, &code);
+        if (size < 1) break;
+        *rest = (struct evd_text){rest->bytes + size, rest->size_bytes - (size_t)size};
+        if (utf8proc_decompose_char(code, letters, MOST_DECOMPOSED, options, NULL) > 0) return letters[0];
+    }
+    return -1;
+}
+
+static int compare_letters(struct evd_text a, struct evd_text b) {
+    for (;;) {
+        int32_t left = take_letter(&a), right = take_letter(&b);
+        if (left != right || left < 0) return left - right;
+    }
+}
+
+static int compare_studies(const void *left, const void *right) {
+    const struct evd_labelled_study *a = left, *b = right;
+    int order = compare_letters(a->label, b->label);
+    if (order != 0) return order;
+    for (size_t i = 0; i < a->label.size_bytes && i < b->label.size_bytes; i++)
+        if (lower(a->label.bytes[i]) != lower(b->label.bytes[i]))
+            return lower(a->label.bytes[i]) - lower(b->label.bytes[i]);
+    if (a->label.size_bytes != b->label.size_bytes) return a->label.size_bytes < b->label.size_bytes ? -1 : 1;
+    if (a->is_included != b->is_included) return a->is_included ? -1 : 1;
+    return (a->order > b->order) - (a->order < b->order);
+}
+
+/* A label ends in a digit or a full stop, so one with letters equals no other. */
+static struct evd_text lettered(struct evd_text label, size_t number, struct evd_arena *arena) {
+    char letters[16] = "";
+    size_t start = sizeof letters - 1;
+    for (number++; number > 0; number = (number - 1) / LETTERS)
+        letters[--start] = (char)('a' + (number - 1) % LETTERS);
+    return evd_text_print(arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(label), letters + start);
+}
+
+void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena) {
+    if (count > 1) qsort(studies, count, sizeof *studies, compare_studies);
+    for (size_t first = 0, end; first < count; first = end) {
+        for (end = first + 1; end < count; end++)
+            if (!evd_text_equal_ignoring_case(studies[first].label, studies[end].label)) break;
+        bool is_alone = end == first + 1 || (studies[first].is_included && !studies[first + 1].is_included);
+        for (size_t i = first + is_alone; i < end; i++)
+            studies[i].label = lettered(studies[i].label, i - first, arena);
+    }
+}
+
+static int compare_reports(const void *left, const void *right) {
+    const struct evd_labelled_study *a = left, *b = right;
+    if (a->order != b->order) return a->order < b->order ? -1 : 1;
+    int order = evd_uuid_is_nil(b->main_report) - evd_uuid_is_nil(a->main_report);
+    return order != 0 ? order : memcmp(&a->id, &b->id, sizeof a->id);
+}
+
+void evd_study_labels_group(struct evd_labelled_study *studies, size_t count, struct evd_arena *scratch) {
+    if (count < 2) return;
+    struct evd_uuid_map by_id;
+    evd_uuid_map_init(&by_id, scratch, count);
+    for (size_t i = 0; i < count; i++) {
+        studies[i].order = (uint32_t)i;
+        evd_uuid_map_put(&by_id, studies[i].id, &studies[i]);
+    }
+    for (struct evd_labelled_study *report = studies; report < studies + count; report++) {
+        const struct evd_labelled_study *main = evd_uuid_map_get(&by_id, report->main_report);
+        if (main == NULL || main->tag != report->tag) continue;
+        report->label = main->label;
+        report->order = main->order;
+    }
+    qsort(studies, count, sizeof *studies, compare_reports);
+}

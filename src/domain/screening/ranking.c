@@ -1,0 +1,188 @@
+#include "evidenced/domain/screening/ranking.h"
+
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/studies/study.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+#include <limits.h>
+#include <stdlib.h>
+
+_Static_assert(EVD_LIMIT_IMPORT_BATCH *(24 + EVD_RANKED_STAGES) + 100 <= EVD_LIMIT_WRITES,
+               "a batch's studies fit one commit with their ranking changes");
+
+/* A fill ends after every command that read older definitions, so the rows are read once more then. */
+evd_uuid evd_ranking_fingerprint(const struct evd_stage_rules *rules) {
+    return evd_made_id("ranking", rules->settings->stage, evd_pool_fingerprint(rules), evd_pool_is_filled(rules));
+}
+
+void evd_ranking_row_set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
+                               const struct evd_profile *profile, struct evd_arena *arena) {
+    row->is_untouched = entry->outcome == NULL;
+    if (entry->votes.count == 0) return;
+    const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
+    int result = outcome->final.value;
+    if (outcome->inputs.count == 0) return;
+    row->is_undecided = result != EVD_SCREENING_INCLUDED && result != EVD_SCREENING_EXCLUDED;
+    /* One side of a merge conflict was Included, even if the merge superseded all of its votes. */
+    bool has_include = outcome->includes > 0 || (entry->merge_conflict != NULL &&
+                                                 evd_uuids_match(outcome->inputs, entry->merge_conflict->inputs));
+    bool is_included = row->is_undecided ? has_include : result == EVD_SCREENING_INCLUDED;
+    row->label = is_included ? EVD_LABEL_INCLUDED : EVD_LABEL_EXCLUDED;
+    /* The votes differ only after a merge. The study was then known from its earlier record. */
+    row->drawn_at = UINT64_MAX;
+    for (size_t i = 0; i < entry->votes.count; i++)
+        if (evd_vote_counts(&entry->votes.items[i], profile) && entry->votes.items[i].drawn_at < row->drawn_at)
+            row->drawn_at = entry->votes.items[i].drawn_at;
+}
+
+static void set_offer(struct evd_ranking_row *row, const struct evd_pool_entry *entry) {
+    row->is_offered = entry->random_key != 0 && entry->only_for.count == 0;
+    if (!row->is_offered) return;
+    row->reviewers = (uint16_t)entry->reviewers.count;
+    row->is_skipped = entry->skipped_by.count > 0;
+    if (row->is_skipped) row->not_for = entry->skipped_by.items[0];
+    if (row->reviewers > 0) row->not_for = entry->reviewers.items[0];
+}
+
+struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                          struct evd_arena *arena) {
+    struct evd_ranking_row row = {.study = study == NULL ? evd_uuid_nil() : study->base.id};
+    if (!evd_study_is_there(study) || rules->profile == NULL) return row;
+    struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
+    if (position == EVD_POSITION_WAITING)
+        row.is_unavailable = evd_position_for_profile(rules->workflow, rules->settings->requires_include, &facts,
+                                                      arena) != EVD_POSITION_SET_ASIDE;
+    if (position < EVD_POSITION_SET_ASIDE) return row;
+    row.is_record = true;
+    row.added_at = study->added_at;
+    row.random_key = study->random_key;
+    evd_ranking_row_set_label(&row, evd_screening_find(study, rules->settings->profile), rules->profile, arena);
+    set_offer(&row, evd_pool_entry_of(rules, study, arena));
+    row.is_unavailable = position == EVD_POSITION_NOT_OPENED && row.label == EVD_UNLABELLED;
+    return row;
+}
+
+bool evd_ranking_rows_equal(const struct evd_ranking_row *a, const struct evd_ranking_row *b) {
+    return a->is_record == b->is_record && a->label == b->label && a->drawn_at == b->drawn_at &&
+           a->is_untouched == b->is_untouched && a->is_undecided == b->is_undecided &&
+           a->is_unavailable == b->is_unavailable && a->is_offered == b->is_offered && a->is_skipped == b->is_skipped &&
+           a->reviewers == b->reviewers && evd_uuid_equal(a->not_for, b->not_for);
+}
+
+evd_stamp evd_ranking_drawn_at(const struct evd_study *study, const struct evd_profile *profile, evd_uuid reviewer,
+                               evd_stamp now) {
+    const struct evd_profile_summary *entry = evd_screening_find(study, profile->base.id);
+    const struct evd_vote *own = evd_screening_vote(entry, reviewer);
+    if (evd_vote_counts(own, profile)) return own->drawn_at;
+    for (size_t i = 0; i < entry->votes.count; i++)
+        if (evd_vote_counts(&entry->votes.items[i], profile)) return entry->votes.items[i].drawn_at;
+    for (size_t i = 0; i < entry->withdrawals.count; i++)
+        if (evd_vote_counts(&entry->withdrawals.items[i], profile)) return entry->withdrawals.items[i].drawn_at;
+    const struct evd_claim *claim = evd_claim_find(study, profile->base.id, reviewer);
+    return claim != NULL && claim->is_drawn ? now : 0;
+}
+
+uint64_t evd_ranking_row_checksum(const struct evd_ranking_row *row) {
+    uint64_t id;
+    memcpy(&id, row->study.bytes, sizeof id);
+    return row->is_record ? (id | 1U) * (row->drawn_at * 4 + (uint64_t)row->label + 1) : 0;
+}
+
+#define ORDER_OF(a, b) (((a) > (b)) - ((a) < (b)))
+
+typedef const struct evd_ranking_row *row_pointer;
+
+static int by_draw(const void *left, const void *right) {
+    row_pointer a = *(const row_pointer *)left, b = *(const row_pointer *)right;
+    return a->drawn_at != b->drawn_at ? ORDER_OF(a->drawn_at, b->drawn_at) : evd_uuid_compare(a->study, b->study);
+}
+
+struct evd_ranking_tally *evd_ranking_tally_of(const struct evd_ranking_row *rows, size_t count, int64_t opened_at,
+                                               struct evd_arena *arena) {
+    struct evd_ranking_tally *tally = EVD_NEW(arena, struct evd_ranking_tally);
+    row_pointer *drawn = EVD_NEW_ARRAY(arena, row_pointer, count + 1);
+    int64_t arrived_at = opened_at;
+    uint64_t checksum = 0;
+    for (row_pointer row = rows; row < rows + count; row++) {
+        tally->records += row->is_record;
+        tally->labels += row->label != EVD_UNLABELLED;
+        tally->included += row->label == EVD_LABEL_INCLUDED;
+        tally->untouched += row->is_untouched;
+        tally->undecided += row->is_undecided;
+        tally->unavailable += row->is_unavailable;
+        checksum += evd_ranking_row_checksum(row);
+        if (row->drawn_at != 0) drawn[tally->drawn++] = row;
+        if (row->added_at > tally->added_until) tally->added_until = row->added_at;
+        if (row->label == EVD_UNLABELLED && row->added_at > arrived_at) arrived_at = row->added_at;
+    }
+    size_t size_bytes = ((size_t)tally->drawn + CHAR_BIT - 1) / CHAR_BIT;
+    uint8_t *bits = EVD_NEW_ARRAY(arena, uint8_t, size_bytes + 1);
+    qsort((void *)drawn, (size_t)tally->drawn, sizeof(row_pointer), by_draw);
+    for (size_t i = 0; i < (size_t)tally->drawn; i++) {
+        if (drawn[i]->label == EVD_LABEL_INCLUDED) bits[i / CHAR_BIT] |= 1U << (i % CHAR_BIT);
+        tally->drawn_since_arrival += evd_stamp_ms(drawn[i]->drawn_at) >= arrived_at;
+    }
+    tally->drawn_labels = (struct evd_text){(const char *)bits, size_bytes};
+    tally->checksum = (int64_t)(checksum & INT64_MAX);
+    return tally;
+}
+
+bool evd_ranking_tally_includes(const struct evd_ranking_tally *tally, int64_t place) {
+    assert(place >= 0 && place < tally->drawn);
+    size_t byte = (size_t)place / CHAR_BIT;
+    return byte < tally->drawn_labels.size_bytes &&
+           ((uint8_t)tally->drawn_labels.bytes[byte] >> ((size_t)place % CHAR_BIT) & 1U) != 0;
+}
+
+static int by_random_key(const void *left, const void *right) {
+    return ORDER_OF((*(const row_pointer *)left)->random_key, (*(const row_pointer *)right)->random_key);
+}
+
+static int by_score(const void *left, const void *right) {
+    float a = (*(const row_pointer *)left)->score, b = (*(const row_pointer *)right)->score;
+    return a != b ? ORDER_OF(b, a) : by_random_key(left, right);
+}
+
+/* Studies that few reviewers can take go last, or they would fill the list. */
+static int by_urgency(const void *left, const void *right) {
+    row_pointer a = *(const row_pointer *)left, b = *(const row_pointer *)right;
+    if (a->is_skipped != b->is_skipped) return ORDER_OF(a->is_skipped, b->is_skipped);
+    return a->reviewers != b->reviewers ? ORDER_OF(a->reviewers, b->reviewers) : by_draw(left, right);
+}
+
+/* The first `most` rows in some order. */
+struct selection {
+    row_pointer rows[EVD_RANKING_BEST + 1];
+    size_t count, most;
+    int (*compare)(const void *, const void *);
+};
+
+static void select_row(struct selection *selection, row_pointer row) {
+    size_t at = selection->count;
+    for (; at > 0 && selection->compare((const void *)&row, (const void *)&selection->rows[at - 1]) < 0; at--)
+        selection->rows[at] = selection->rows[at - 1];
+    selection->rows[at] = row;
+    selection->count += selection->count < selection->most;
+}
+
+struct evd_text evd_ranking_candidates(const struct evd_ranking_row *rows, size_t count, bool has_scores,
+                                       struct evd_arena *arena) {
+    struct selection started = {.most = EVD_RANKING_STARTED, .compare = by_urgency};
+    struct selection best = {.most = has_scores ? EVD_RANKING_BEST : 0, .compare = by_score};
+    for (size_t i = 0; i < count; i++)
+        if (rows[i].is_offered) select_row(evd_ranking_row_is_new(&rows[i]) ? &best : &started, &rows[i]);
+    /* In the order of drawing, the studies after an inclusion would resemble it and reveal the vote. */
+    qsort((void *)started.rows, started.count, sizeof(row_pointer), by_random_key);
+    size_t total = started.count + best.count;
+    struct evd_ranking_candidate *candidates = EVD_NEW_ARRAY(arena, struct evd_ranking_candidate, total + 1);
+    for (size_t i = 0; i < total; i++) {
+        row_pointer row = i < started.count ? started.rows[i] : best.rows[i - started.count];
+        candidates[i] = (struct evd_ranking_candidate){.study = row->study, .not_for = row->not_for};
+    }
+    return (struct evd_text){(const char *)candidates, total * sizeof *candidates};
+}

@@ -1,0 +1,155 @@
+#include "evidenced/domain/studies/file.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
+#include "evidenced/records/keys.h"
+
+#include <assert.h>
+#include <ctype.h>
+
+enum { HEAD_BYTES = 1024 };
+
+evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256) {
+    const struct evd_text parts[] = {evd_uuid_part(&project), sha256};
+    return evd_uuid_derive("fileContent", parts, 2);
+}
+
+_Static_assert(EVD_LIMIT_FILE_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES <= UINT16_MAX, "a chunk's number fits its id");
+
+/* Keys ascend in the order of writing, so a compaction moves tables of chunks instead of merging them. */
+evd_uuid evd_file_chunk_id(const struct evd_file_content *content, int64_t number) {
+    evd_uuid id = content->base.id;
+    for (unsigned byte = 0; byte < 6; byte++)
+        id.bytes[byte] = (uint8_t)((uint64_t)content->begun_at >> (40 - 8 * byte));
+    id.bytes[14] = (uint8_t)((uint64_t)number >> 8U);
+    id.bytes[15] = (uint8_t)number;
+    return id;
+}
+
+evd_uuid evd_study_file_id(evd_uuid study, evd_uuid content) {
+    return evd_made_id("studyFile", study, content, 0);
+}
+
+int64_t evd_file_chunk_total(const struct evd_file_content *content) {
+    return content->chunk_bytes <= 0 ? 0 : (content->size_bytes + content->chunk_bytes - 1) / content->chunk_bytes;
+}
+
+size_t evd_file_chunk_bytes(const struct evd_file_content *content, int64_t number) {
+    int64_t rest = content->size_bytes - number * content->chunk_bytes;
+    assert(number >= 0 && rest > 0);
+    return (size_t)(rest < content->chunk_bytes ? rest : content->chunk_bytes);
+}
+
+static struct evd_text from(struct evd_text text, size_t at) {
+    return (struct evd_text){text.bytes + at, text.size_bytes - at};
+}
+
+/* Markup begins with a tag, a comment or a declaration, after any byte order mark, white space or UTF-16 padding. */
+static bool begins_with_markup(struct evd_text head) {
+    static const char skipped[] = " \t\r\n\xEF\xBB\xBF\xFE\xFF";
+    size_t at = 0;
+    while (at < head.size_bytes && memchr(skipped, head.bytes[at], sizeof skipped) != NULL)
+        at++;
+    return at < head.size_bytes && head.bytes[at] == '<';
+}
+
+enum evd_file_format evd_file_format_of(struct evd_text bytes) {
+    const struct evd_text head = {bytes.bytes, bytes.size_bytes < HEAD_BYTES ? bytes.size_bytes : HEAD_BYTES};
+    for (size_t at = 0; at < head.size_bytes; at++)
+        if (evd_text_starts_with(from(bytes, at), EVD_TEXT("%PDF-"))) return EVD_FILE_FORMAT_PDF;
+    return begins_with_markup(head) ? EVD_FILE_FORMAT_WEB_PAGE : EVD_FILE_FORMAT_OTHER;
+}
+
+const char *evd_file_media_type(const struct evd_study_file *file) {
+    return file->is_pdf ? "application/pdf" : "application/octet-stream";
+}
+
+struct evd_text evd_file_name_of(struct evd_text path, struct evd_arena *arena) {
+    size_t start = path.size_bytes;
+    while (start > 0 && path.bytes[start - 1] != '/' && path.bytes[start - 1] != '\\')
+        start--;
+    if (start == path.size_bytes) return EVD_TEXT("");
+    struct evd_text name = evd_text_trim(from(path, start));
+    if (evd_text_equal(name, EVD_TEXT(".")) || evd_text_equal(name, EVD_TEXT(".."))) return EVD_TEXT("");
+    char *bytes = evd_arena_alloc(arena, name.size_bytes + 1);
+    for (size_t i = 0; i < name.size_bytes; i++)
+        bytes[i] = (char)((uint8_t)name.bytes[i] < 0x20 || name.bytes[i] == 0x7F ? '_' : name.bytes[i]);
+    return (struct evd_text){bytes, name.size_bytes};
+}
+
+bool evd_file_name_is_pdf(struct evd_text name) {
+    return name.size_bytes >= 4 && evd_text_equal_ignoring_case(from(name, name.size_bytes - 4), EVD_TEXT(".pdf"));
+}
+
+/* -1: empty. -2: not a number. A number that is too large is past the end of any file. */
+static int64_t position_of(struct evd_text text) {
+    int64_t position = text.size_bytes == 0 ? -1 : INT64_MAX;
+    for (size_t i = 0; i < text.size_bytes; i++)
+        if (!isdigit((uint8_t)text.bytes[i])) return -2;
+    int64_t parsed;
+    return evd_text_to_i64(text, &parsed) ? parsed : position;
+}
+
+enum evd_range_result evd_file_range(struct evd_text header, int64_t size_bytes, int64_t *ret_first,
+                                     int64_t *ret_count) {
+    static const struct evd_text unit = EVD_TEXT_INIT("bytes=");
+    int64_t first = -2, last = -2;
+    header = evd_text_trim(header);
+    const char *dash = header.size_bytes > unit.size_bytes ? memchr(header.bytes, '-', header.size_bytes) : NULL;
+    if (dash != NULL && evd_text_equal_ignoring_case((struct evd_text){header.bytes, unit.size_bytes}, unit)) {
+        size_t at = (size_t)(dash - header.bytes);
+        first = position_of((struct evd_text){header.bytes + unit.size_bytes, at - unit.size_bytes});
+        last = position_of(from(header, at + 1));
+    }
+    if (first == -2 || last == -2 || (first == -1 && last == -1) || (last >= 0 && last < first)) {
+        *ret_first = 0;
+        *ret_count = size_bytes;
+        return EVD_RANGE_WHOLE;
+    }
+    if (first == -1) { /* the last so many bytes */
+        first = last < size_bytes ? size_bytes - last : 0;
+        last = -1;
+    }
+    if (first >= size_bytes) return EVD_RANGE_OUTSIDE;
+    *ret_first = first;
+    *ret_count = (last == -1 || last >= size_bytes ? size_bytes : last + 1) - first;
+    return EVD_RANGE_PARTIAL;
+}
+
+bool evd_file_may_upload(const struct evd_membership *member) {
+    return evd_authority_has(member, EVD_CAN_EXTRACT) || evd_authority_has(member, EVD_CAN_ADMINISTER);
+}
+
+bool evd_file_may_delete(const struct evd_membership *member, evd_uuid id, const struct evd_study_file *file) {
+    return evd_authority_has(member, EVD_CAN_ADMINISTER) ||
+           (evd_file_may_upload(member) && evd_uuid_equal(file->uploaded_by, id));
+}
+
+bool evd_file_uploader_is_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_study *study,
+                                  const struct evd_study_file *file) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    if (evd_uuid_equal(file->uploaded_by, id)) return true;
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        if (evd_screening_blinds(viewer, &summary->profiles.items[i], id)) return false;
+    return evd_screening_is_visible(viewer, NULL);
+}
+
+/* The stage's own profile is not consulted: its outcome may be hidden from whoever asks. */
+bool evd_study_needs_full_text(const struct evd_workflow *workflow, evd_uuid stage, const struct evd_study *study,
+                               struct evd_arena *arena) {
+    const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    bool has_stage = false;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        bool reads_full_text = rules->required != NULL || rules->form != NULL;
+        if (evd_uuid_is_nil(stage) ? !reads_full_text : !evd_uuid_equal(rules->stage->base.id, stage)) continue;
+        enum evd_position position = evd_position_in_stage(workflow, rules, &facts, arena);
+        if (position == EVD_POSITION_NOT_RETRIEVED || evd_position_counts(position)) return true;
+        has_stage = true;
+    }
+    return !has_stage && evd_study_is_there(study);
+}

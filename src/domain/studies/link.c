@@ -1,0 +1,96 @@
+#include "evidenced/domain/studies/link.h"
+
+#include "evidenced/base/ascii.h"
+#include "evidenced/domain/stages/position.h"
+
+evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp) {
+    for (size_t i = study->link_changes.count; i-- > 0;)
+        if (study->link_changes.items[i].stamp <= stamp) return study->link_changes.items[i].main;
+    return evd_uuid_nil();
+}
+
+struct evd_outcome evd_link_admit(const struct evd_study *report, const struct evd_study *main,
+                                  struct evd_arena *arena) {
+    bool swaps = evd_uuid_equal(evd_link_main(main), report->base.id);
+    if (evd_uuid_equal(report->base.id, main->base.id))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("A report cannot be linked to itself."));
+    if (evd_link_exists(report))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This report is already linked. Unlink it first."));
+    if (evd_link_exists(main) && !swaps)
+        return evd_refused(EVD_REASON_ADMISSION,
+                           EVD_TEXT("That report is itself linked. Choose the main report of its study."));
+    if (main->linked_reports.count + report->linked_reports.count + !swaps > EVD_LIMIT_LINKED_REPORTS)
+        return evd_size_exceeded(arena, EVD_LIMIT_LINKED_REPORTS, "reports linked to one study");
+    return evd_ok();
+}
+
+bool evd_link_reaches_form(const struct evd_workflow *workflow, const struct evd_study *study,
+                           struct evd_arena *arena) {
+    struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    facts.is_linked = false;
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
+        if (!evd_uuid_is_nil(rules->settings->form) &&
+            evd_position_counts(evd_position_in_stage_form(workflow, rules, &facts, arena)))
+            return true;
+    return false;
+}
+
+/* '#' is a digit, and '_' an optional space, colon or hyphen that is not part of the number. */
+static const char *const formats[] = {"NCT_########",    "ISRCTN_########",  "ACTRN_##############", "DRKS_########",
+                                      "UMIN_#########",  "CHICTR##########", "PACTR###############", "KCT#######",
+                                      "TCTR###########", "NTR_####",         "CTRI/####/##/######",  "20##-00####-##",
+                                      "20##-5#####-##"};
+
+enum { LONGEST_NUMBER = 24 };
+
+static bool is_digit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+static bool is_letter(char c) {
+    return evd_ascii_lower(c) >= 'a' && evd_ascii_lower(c) <= 'z';
+}
+
+/* The length of the number at the start of `text`, which is copied to `number`, or 0. */
+static size_t match(struct evd_text text, const char *format, char number[static LONGEST_NUMBER]) {
+    size_t at = 0, length = 0;
+    for (; *format != '\0'; format++) {
+        char next = (char)(at < text.size_bytes ? text.bytes[at] : 0);
+        if (*format == '_') {
+            at += next == ':' || next == '-';
+            at += at < text.size_bytes && text.bytes[at] == ' ';
+            continue;
+        }
+        if (*format == '#' ? !is_digit(next) : evd_ascii_lower(next) != evd_ascii_lower(*format)) return 0;
+        number[length++] = (char)(*format == '#' ? next : *format);
+        at++;
+    }
+    return at < text.size_bytes && is_digit(text.bytes[at]) ? 0 : length;
+}
+
+/* Returns the new count, which is above the limit when there are too many. */
+static size_t collect(struct evd_text text, struct evd_text *numbers, size_t count, struct evd_arena *arena) {
+    char number[LONGEST_NUMBER];
+    for (size_t at = 0; at < text.size_bytes && count <= EVD_MOST_REGISTRATIONS; at++) {
+        if (at > 0 && (is_letter(text.bytes[at - 1]) || is_digit(text.bytes[at - 1]))) continue;
+        const struct evd_text rest = {text.bytes + at, text.size_bytes - at};
+        struct evd_text found = {number, 0};
+        for (size_t i = 0; i < sizeof formats / sizeof *formats && found.size_bytes == 0; i++)
+            found.size_bytes = match(rest, formats[i], number);
+        bool is_new = found.size_bytes > 0;
+        for (size_t i = 0; i < count && is_new; i++)
+            is_new = !evd_text_equal(numbers[i], found);
+        if (is_new && count < EVD_MOST_REGISTRATIONS) numbers[count] = evd_text_copy(arena, found);
+        count += is_new;
+    }
+    return count;
+}
+
+size_t evd_registrations_of(const struct evd_study *study, struct evd_arena *arena,
+                            struct evd_text ret_numbers[static EVD_MOST_REGISTRATIONS]) {
+    const struct evd_text fields[] = {study->title, study->abstract, study->keywords, study->custom_id, study->url};
+    size_t count = 0;
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
+        count = collect(fields[i], ret_numbers, count, arena);
+    return count > EVD_MOST_REGISTRATIONS ? 0 : count;
+}

@@ -1,0 +1,161 @@
+#include "evidenced/domain/studies/listing.h"
+
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/references/title.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+/* Change this name when facets or sort keys change: every project is then indexed again. */
+static const char listing_rules[] = "listing1";
+
+static evd_uuid facet(const char *kind, evd_uuid subject, evd_uuid person, struct evd_text value) {
+    const struct evd_text parts[] = {evd_uuid_part(&subject), evd_uuid_part(&person), value};
+    return evd_uuid_derive(kind, parts, sizeof parts / sizeof *parts);
+}
+
+evd_uuid evd_facet_presence(bool is_removed) {
+    return facet("presence", evd_uuid_nil(), evd_uuid_nil(), evd_text_from(is_removed ? "removed" : "there"));
+}
+
+evd_uuid evd_facet_stage(evd_uuid stage) {
+    return facet("stage", stage, evd_uuid_nil(), EVD_TEXT(""));
+}
+
+evd_uuid evd_facet_outcome(evd_uuid stage, enum evd_screening_result result) {
+    return facet("outcome", stage, evd_uuid_nil(), evd_name_text(&evd_names_screening_result, evd_name_of(result)));
+}
+
+evd_uuid evd_facet_vote(evd_uuid stage, evd_uuid reviewer, enum evd_verdict verdict) {
+    return facet("vote", stage, reviewer, evd_text_from(verdict == EVD_VERDICT_INCLUDE ? "include" : "exclude"));
+}
+
+evd_uuid evd_facet_maybe(evd_uuid stage, evd_uuid reviewer) {
+    return facet("vote", stage, reviewer, EVD_TEXT("maybe"));
+}
+
+evd_uuid evd_facet_gold(evd_uuid stage, bool has_gold) {
+    return facet("gold", stage, evd_uuid_nil(), evd_text_from(has_gold ? "any" : "none"));
+}
+
+evd_uuid evd_facet_tag(struct evd_text name) {
+    char lower[EVD_TAG_NAME_BYTES] = {0};
+    assert(name.size_bytes <= sizeof lower);
+    for (size_t i = 0; i < name.size_bytes; i++)
+        lower[i] = (char)(name.bytes[i] >= 'A' && name.bytes[i] <= 'Z' ? name.bytes[i] - 'A' + 'a' : name.bytes[i]);
+    return facet("tag", evd_uuid_nil(), evd_uuid_nil(), (struct evd_text){lower, name.size_bytes});
+}
+
+evd_uuid evd_facet_import(evd_uuid import) {
+    return facet("import", import, evd_uuid_nil(), EVD_TEXT(""));
+}
+
+static void add(struct evd_uuids *facets, evd_uuid added, struct evd_arena *arena) {
+    if (!evd_uuids_contain(*facets, added)) EVD_LIST_PUT(arena, *facets, NULL, &added);
+}
+
+static void add_screening(struct evd_uuids *facets, const struct evd_stage_rules *rules, const struct evd_study *study,
+                          struct evd_arena *arena) {
+    const struct evd_profile_summary *entry = evd_screening_find(study, rules->settings->profile);
+    const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, rules->profile, arena);
+    evd_uuid stage = rules->settings->stage;
+    add(facets, evd_facet_outcome(stage, (enum evd_screening_result)outcome->final.value), arena);
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        const struct evd_vote *vote = &entry->votes.items[i];
+        if (!evd_uuids_contain(outcome->inputs, vote->decision)) continue;
+        add(facets, evd_facet_vote(stage, vote->reviewer, (enum evd_verdict)vote->verdict.value), arena);
+        if (vote->unsure) add(facets, evd_facet_maybe(stage, vote->reviewer), arena);
+    }
+}
+
+struct evd_uuids evd_facets_of(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_tags tags,
+                               struct evd_uuids imports, struct evd_arena *arena) {
+    struct evd_uuids facets = {0};
+    if (!evd_study_exists(study) || evd_study_is_merged(study)) return facets;
+    add(&facets, evd_facet_presence(study->removed != NULL), arena);
+    for (size_t i = 0; i < tags.count; i++)
+        add(&facets, evd_facet_tag(tags.items[i].name), arena);
+    for (size_t i = 0; i < imports.count; i++)
+        add(&facets, evd_facet_import(imports.items[i]), arena);
+    struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        if (!evd_position_counts(evd_position_in_stage(workflow, rules, &facts, arena))) continue;
+        add(&facets, evd_facet_stage(rules->settings->stage), arena);
+        if (rules->profile != NULL) add_screening(&facets, rules, study, arena);
+        if (rules->form == NULL || !evd_position_counts(evd_position_in_stage_form(workflow, rules, &facts, arena)))
+            continue;
+        bool has_gold = !evd_uuid_is_nil(evd_task_find(study, rules->settings->form)->gold);
+        add(&facets, evd_facet_gold(rules->settings->stage, has_gold), arena);
+    }
+    return facets;
+}
+
+static struct evd_text words_key(struct evd_text text, struct evd_arena *arena) {
+    struct evd_text key = evd_text_cut(evd_title_key(text, arena), EVD_SORT_KEY_BYTES);
+    return key.size_bytes > 0 ? key : EVD_TEXT("~"); /* after z */
+}
+
+struct evd_text evd_sort_key_of(const struct evd_study *study, enum evd_study_sort sort, struct evd_arena *arena) {
+    switch (sort) {
+    case EVD_SORT_TITLE: return words_key(study->title, arena);
+    case EVD_SORT_AUTHOR: return words_key(study->authors, arena);
+    case EVD_SORT_YEAR: return evd_text_print(arena, "%04lld", (long long)study->year);
+    case EVD_SORT_ADDED: break;
+    }
+    return evd_text_print(arena, "%014lld", (long long)study->added_at);
+}
+
+struct evd_text evd_listing_key(const struct evd_study_listing *listing, enum evd_study_sort sort) {
+    switch (sort) {
+    case EVD_SORT_TITLE: return listing->title_key;
+    case EVD_SORT_AUTHOR: return listing->author_key;
+    case EVD_SORT_YEAR: return listing->year_key;
+    case EVD_SORT_ADDED: break;
+    }
+    return listing->added_key;
+}
+
+struct evd_study_listing evd_listing_of(const struct evd_study *study, struct evd_uuids facets,
+                                        struct evd_arena *arena) {
+    if (facets.count == 0) return (struct evd_study_listing){0};
+    return (struct evd_study_listing){.facets = facets,
+                                      .title_key = evd_sort_key_of(study, EVD_SORT_TITLE, arena),
+                                      .author_key = evd_sort_key_of(study, EVD_SORT_AUTHOR, arena),
+                                      .year_key = evd_sort_key_of(study, EVD_SORT_YEAR, arena),
+                                      .added_key = evd_sort_key_of(study, EVD_SORT_ADDED, arena)};
+}
+
+bool evd_listing_covers(const struct evd_study_listing *stored, const struct evd_study_listing *listing) {
+    if (stored == NULL || listing->facets.count == 0) return listing->facets.count == 0;
+    for (enum evd_study_sort sort = EVD_SORT_TITLE; sort <= EVD_SORT_ADDED; sort++)
+        if (!evd_text_equal(evd_listing_key(stored, sort), evd_listing_key(listing, sort))) return false;
+    for (size_t i = 0; i < listing->facets.count; i++)
+        if (!evd_uuids_contain(stored->facets, listing->facets.items[i])) return false;
+    return true;
+}
+
+static int64_t edition_of(const struct evd_profile *profile) {
+    return profile == NULL ? 0 : profile->published_seq + profile->policy_generation;
+}
+
+evd_uuid evd_listing_fingerprint(const struct evd_workflow *workflow) {
+    evd_uuid digest = facet(listing_rules, evd_uuid_nil(), evd_uuid_nil(), EVD_TEXT(""));
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        const int64_t editions[] = {edition_of(rules->profile), edition_of(rules->required)};
+        const struct evd_text parts[] = {evd_uuid_part(&rules->settings->stage),
+                                         evd_uuid_part(&rules->settings->form),
+                                         evd_uuid_part(&rules->settings->profile),
+                                         evd_uuid_part(&rules->settings->requires_include),
+                                         {(const char *)editions, sizeof editions}};
+        /* Independent of the order of the stages, which a new name changes. */
+        evd_uuid link = evd_uuid_derive(listing_rules, parts, sizeof parts / sizeof *parts);
+        for (size_t at = 0; at < sizeof digest.bytes; at++)
+            digest.bytes[at] ^= link.bytes[at];
+    }
+    return digest;
+}

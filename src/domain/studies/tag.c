@@ -1,0 +1,71 @@
+#include "evidenced/domain/studies/tag.h"
+
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+const struct evd_tag *evd_tag_find(const struct evd_study_tags *record, evd_uuid author, struct evd_text name) {
+    for (size_t i = 0; record != NULL && i < record->tags.count; i++) {
+        const struct evd_tag *tag = &record->tags.items[i];
+        if (evd_uuid_equal(tag->author, author) && evd_text_equal_ignoring_case(tag->name, name)) return tag;
+    }
+    return NULL;
+}
+
+const struct evd_tag_use *evd_tag_use_find(const struct evd_tag_names *names, struct evd_text name) {
+    for (size_t i = 0; names != NULL && i < names->names.count; i++)
+        if (evd_text_equal_ignoring_case(names->names.items[i].name, name)) return &names->names.items[i];
+    return NULL;
+}
+
+void evd_tag_names_count(struct evd_tag_names *names, const struct evd_tag *tag, int sign, struct evd_arena *arena) {
+    assert(sign == 1 || sign == -1);
+    const struct evd_tag_use *stored = evd_tag_use_find(names, tag->name);
+    struct evd_tag_use use = {.name = tag->name};
+    if (stored != NULL) use = *stored;
+    use.uses += sign;
+    if (tag->is_shared && use.shared_uses + sign >= 0) use.shared_uses += sign;
+    if (stored != NULL || use.uses > 0) EVD_LIST_PUT(arena, names->names, stored, use.uses > 0 ? &use : NULL);
+}
+
+static bool is_past_blinding(const struct evd_membership *viewer, evd_uuid id, const struct evd_profile_summary *entry,
+                             const struct evd_profile *profile, struct evd_arena *arena) {
+    const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
+    if (evd_screening_is_visible(viewer, outcome)) return true;
+    const struct evd_vote *own = evd_screening_vote(entry, id);
+    /* Not by the outcome: that would show a voter whether the others agreed. */
+    if (own != NULL && evd_uuids_contain(outcome->inputs, own->decision))
+        return evd_screening_has_planned_votes(entry, profile);
+    return outcome->final.value == EVD_SCREENING_INCLUDED || outcome->final.value == EVD_SCREENING_EXCLUDED;
+}
+
+bool evd_shared_tags_are_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
+                                 const struct evd_study *study, struct evd_arena *arena) {
+    struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    /* A removed study can be restored, and a merged one split off. */
+    if (facts.is_gone)
+        return evd_screening_is_visible(viewer,
+                                        &(struct evd_screening_outcome){.final = evd_name_of(EVD_SCREENING_PENDING)});
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        if (rules->profile == NULL || !evd_position_counts(evd_position_in_stage(workflow, rules, &facts, arena)))
+            continue;
+        if (!is_past_blinding(viewer, id, evd_screening_find(study, rules->settings->profile), rules->profile, arena))
+            return false;
+    }
+    return true;
+}
+
+struct evd_tags evd_tags_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
+                                 const struct evd_study *study, struct evd_tags tags, struct evd_arena *arena) {
+    if (tags.count == 0) return tags;
+    bool sees_shared = evd_shared_tags_are_visible(viewer, id, workflow, study, arena);
+    struct evd_tags visible = {.items = EVD_NEW_ARRAY(arena, struct evd_tag, tags.count), .newest = tags.newest};
+    for (size_t i = 0; i < tags.count; i++)
+        if (evd_uuid_equal(tags.items[i].author, id) || (tags.items[i].is_shared && sees_shared))
+            visible.items[visible.count++] = tags.items[i];
+    return visible;
+}

@@ -1,0 +1,35 @@
+#include "../../../support/test.h"
+
+#include "evidenced/domain/people/invitation.h"
+
+static struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
+static const struct evd_membership admin = {.roles = {roles, 1}}, reviewer = {.roles = {roles + 1, 1}};
+
+START_TEST(an_invitation_ends_at_its_expiry_or_with_its_creators_role) {
+    struct evd_invitation invitation = {.expires_at = 100};
+    ck_assert_int_eq(evd_invitation_admit(&invitation, &admin, NULL, 0, 99).code, EVD_OK);
+    ck_assert_str_eq(evd_invitation_admit(&invitation, &admin, NULL, 0, 100).detail.bytes,
+                     "This invitation has expired. Ask for a new one.");
+    ck_assert_int_eq(evd_invitation_state_of(&invitation, &reviewer, 0, 99), EVD_INVITATION_REVOKED);
+    invitation.from_operator = true;
+    ck_assert_int_eq(evd_invitation_state_of(&invitation, NULL, 0, 99), EVD_INVITATION_PENDING);
+}
+END_TEST
+
+START_TEST(a_removed_member_needs_a_newer_invitation) {
+    const struct evd_invitation invitation = {.created_at = 50, .expires_at = 100};
+    const struct evd_membership earlier = {.changed_at = 49}, later = {.changed_at = 51};
+    ck_assert_int_eq(evd_invitation_admit(&invitation, &admin, &earlier, 0, 60).code, EVD_OK);
+    ck_assert_int_eq(evd_invitation_admit(&invitation, &admin, &later, 0, 60).code, EVD_REFUSED);
+}
+END_TEST
+
+START_TEST(a_restore_revokes_the_invitations_before_it) {
+    const struct evd_invitation invitation = {.created_at = 50, .expires_at = 100};
+    ck_assert_int_eq(evd_invitation_state_of(&invitation, &admin, 51, 60), EVD_INVITATION_REVOKED);
+    ck_assert_int_eq(evd_invitation_state_of(&invitation, &admin, 49, 60), EVD_INVITATION_PENDING);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: invitations", an_invitation_ends_at_its_expiry_or_with_its_creators_role,
+              a_removed_member_needs_a_newer_invitation, a_restore_revokes_the_invitations_before_it)

@@ -1,0 +1,176 @@
+#include "../forms.h"
+#include "evidenced/domain/forms/definition.h"
+#include "evidenced/domain/reconciliation/comparison.h"
+
+static const char outcomes[] =
+    "[{'id':'arm','kind':'unit'},{'id':'outcome','kind':'unit'},"
+    "{'id':'in','kind':'reference','unit':'outcome','target':'arm'},"
+    "{'id':'mean','kind':'integer','unit':'outcome'},"
+    "{'id':'week','kind':'integer','unit':'outcome'},"
+    "{'id':'sample','kind':'unit','unit':'arm'},{'id':'n','kind':'integer','unit':'sample'}]";
+
+static struct evd_candidate candidate_of(const char *answers) {
+    json_t *object = quoted(answers), *value;
+    const char *key;
+    struct evd_candidate candidate = {
+        .form_version_seq = 1,
+        .revisions = EVD_NEW_ARRAY(&arena, const struct evd_annotation_revision *, json_object_size(object))};
+    json_object_foreach(object, key, value) {
+        struct place place = place_of(key);
+        const struct evd_annotation_revision revision = {
+            .question = place.question, .path = {place.path, place.path_count}, .value = *value_of(value)};
+        candidate.revisions[candidate.count++] = evd_arena_copy(&arena, &revision, sizeof revision);
+    }
+    json_decref(object);
+    return candidate;
+}
+
+static struct evd_comparison comparison_of(const char *questions, const char *first, const char *second) {
+    struct evd_comparison comparison = {.candidates = EVD_NEW_ARRAY(&arena, struct evd_candidate, 2),
+                                        .candidate_count = 2};
+    comparison.definition = comparison.pinned = evd_definition_compile(form_of(questions), &arena);
+    comparison.candidates[0] = candidate_of(first);
+    comparison.candidates[1] = candidate_of(second);
+    return comparison;
+}
+
+static int by_string(const void *a, const void *b) {
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* The integers of each row, the smaller first and 0 for none, as `1:2 3:3`. */
+static const char *numbers_of(struct evd_comparison *comparison, const struct evd_resolution *resolution) {
+    struct evd_errors errors;
+    evd_errors_init(&errors, &arena);
+    evd_compare(comparison, resolution, &errors);
+    if (errors.total > 0) return summary_of(&errors);
+    const char **rows = EVD_NEW_ARRAY(&arena, const char *, comparison->row_count), *all = "";
+    size_t count = 0;
+    for (const struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++) {
+        if (row->first->value->kind != EVD_ANSWER_INTEGER) continue;
+        long long a = row->answers[0] == NULL ? 0 : row->answers[0]->value->integer;
+        long long b = row->answers[1] == NULL ? 0 : row->answers[1]->value->integer;
+        rows[count++] = evd_text_print(&arena, "%lld:%lld", a < b ? a : b, a < b ? b : a).bytes;
+    }
+    qsort(rows, count, sizeof *rows, by_string);
+    for (size_t i = 0; i < count; i++)
+        all = evd_text_print(&arena, "%s%s%s", all, i == 0 ? "" : " ", rows[i]).bytes;
+    return all;
+}
+
+#define ARMS        "'arm=1':'Control','arm=2':'Drug',"
+#define PAIN(id, m) "'outcome=" #id "':'Pain','outcome=" #id "/mean':" #m
+#define IN(id, arm) ",'outcome=" #id "/in':['" #arm "']"
+
+static const struct {
+    const char *first, *second, *rows;
+} pairings[] = {
+    /* By name. */
+    {"{'outcome=1':'\\u00c9CHELLE','outcome=1/mean':1}", "{'outcome=2':' e\\u0301chelle','outcome=2/mean':2}", "1:2"},
+    {"{'outcome=1':'Gr\\u00f6\\u00dfe','outcome=1/mean':1}", "{'outcome=2':'GR\\u00d6SSE','outcome=2/mean':2}", "1:2"},
+    {"{'outcome=1':'cote','outcome=1/mean':1}", "{'outcome=2':'c\\u00f4te','outcome=2/mean':2}", "0:1 0:2"},
+    /* By reference, although the ids and the numbers suggest the opposite. */
+    {"{" ARMS PAIN(3, 5) IN(3, 1) "," PAIN(4, 7) IN(4, 2) "}", "{" ARMS PAIN(3, 5) IN(3, 2) "," PAIN(4, 8) IN(4, 1) "}",
+     "5:7 5:8"},
+    {"{" ARMS PAIN(3, 5) IN(3, 1) "," PAIN(4, 7) IN(4, 2) "}", "{" ARMS PAIN(3, 5) IN(3, 2) "}", "0:5 5:7"},
+    /* By answers: equal ones, and then the most in common. */
+    {"{" PAIN(1, 5) "," PAIN(2, 7) "}", "{" PAIN(1, 7) "," PAIN(2, 5) "}", "5:5 7:7"},
+    {"{" PAIN(1, 5) ",'outcome=1/week':1," PAIN(2, 7) ",'outcome=2/week':2}",
+     "{" PAIN(1, 8) ",'outcome=1/week':2," PAIN(2, 6) ",'outcome=2/week':1}", "1:1 2:2 5:6 7:8"},
+    {"{" PAIN(1, 5) "," PAIN(2, 5) "}", "{" PAIN(1, 5) "," PAIN(2, 5) "}", "5:5 5:5"},
+    /* Namesakes that refer to namesakes, which only their nested answers tell apart. */
+    {"{'arm=1':'G','arm=1/sample=5':'S','arm=1/sample=5/n':1,'arm=2':'G','arm=2/sample=6':'S','arm=2/sample=6/"
+     "n':2," PAIN(3, 5) IN(3, 1) "," PAIN(4, 7) IN(4, 2) "}",
+     "{'arm=1':'G','arm=1/sample=5':'S','arm=1/sample=5/n':2,'arm=2':'G','arm=2/sample=6':'S','arm=2/sample=6/"
+     "n':1," PAIN(3, 8) IN(3, 1) "," PAIN(4, 6) IN(4, 2) "}",
+     "1:1 2:2 5:6 7:8"},
+};
+
+START_TEST(instances_pair_by_name_then_by_reference_then_by_answers) {
+    begin();
+    for (size_t i = 0; i < sizeof pairings / sizeof *pairings; i++) {
+        struct evd_comparison one = comparison_of(outcomes, pairings[i].first, pairings[i].second);
+        struct evd_comparison other = comparison_of(outcomes, pairings[i].second, pairings[i].first);
+        ck_assert_str_eq(numbers_of(&one, NULL), pairings[i].rows);
+        ck_assert_str_eq(numbers_of(&other, NULL), pairings[i].rows);
+        for (size_t at = 0; at < one.row_count; at++)
+            ck_assert(evd_uuid_equal(one.rows[at].context, other.rows[at].context));
+    }
+    end();
+}
+END_TEST
+
+START_TEST(gold_of_the_release_is_checked_under_its_pairing_by_id) {
+    begin();
+    struct evd_comparison comparison = comparison_of(outcomes, pairings[5].first, pairings[5].second);
+    comparison.has_legacy_pairing = true;
+    ck_assert_str_eq(numbers_of(&comparison, NULL), "5:7 5:7");
+    end();
+}
+END_TEST
+
+START_TEST(an_unpaired_instance_stands_alone_and_can_be_paired_again) {
+    begin();
+    struct evd_comparison comparison = comparison_of(outcomes, "{" PAIN(1, 5) "}", "{" PAIN(2, 7) "}");
+    ck_assert_str_eq(numbers_of(&comparison, NULL), "5:7");
+    struct evd_unpairing unpairing = {.candidate = EVD_TEXT("B")};
+    ck_assert(evd_uuid_parse(comparison.rows[0].first->path[0].element, &unpairing.instance));
+    struct evd_resolution resolution = {.unpaired = {&unpairing, 1}};
+    ck_assert_str_eq(numbers_of(&comparison, &resolution), "0:5 0:7");
+    struct evd_instance_pair pair = {.same_as = unpairing.instance};
+    const struct evd_compared *row = comparison.rows;
+    while (row->answers[1] == NULL)
+        row++;
+    ck_assert(evd_uuid_parse(row->first->path[0].element, &pair.instance));
+    resolution.pairs.items = &pair;
+    resolution.pairs.count = 1;
+    ck_assert_str_eq(numbers_of(&comparison, &resolution), "5:7");
+    resolution.pairs.count = 0;
+    unpairing.candidate = EVD_TEXT("C");
+    ck_assert_str_eq(numbers_of(&comparison, &resolution), "/resolution/unpaired/0 unknownElement");
+    end();
+}
+END_TEST
+
+#define CHOICE(x, y, z) "[{'id':'q','kind':'choice','options':[{'id':'" x "'},{'id':'" y "'},{'id':'" z "'}]}]"
+
+/* Version 2 maps `a` to `new`, and removes `b`. */
+START_TEST(options_are_mapped_and_gold_takes_no_removed_one) {
+    static const struct {
+        const char *first, *second, *chosen, *result;
+    } cases[] = {
+        {"{'q':'a'}", "{'q':'a'}", NULL, "new"},
+        {"{'q':'c'}", "{'q':'c'}", NULL, "c"},
+        {"{'q':'b'}", "{'q':'b'}", NULL, " unresolved"},
+        {"{'q':'b'}", "{'q':'b'}", "new", "new"},
+        {"{'q':'a'}", "{'q':'c'}", "a", "/resolution/answers/0/value unknownOption"},
+        {"{'q':'c'}", "{'q':'c'}", "a", "/resolution/answers/0/value optionRemoved"},
+    };
+    struct evd_option_mapping mapping = {.question = EVD_TEXT("q"), .from = EVD_TEXT("a"), .to = EVD_TEXT("new")};
+    const struct evd_definition_event event = {.seq = 2, .mappings = {&mapping, 1}}, *events[] = {&event};
+    begin();
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_comparison comparison = comparison_of(CHOICE("a", "b", "c"), cases[i].first, cases[i].second);
+        struct evd_answer_change chosen = {.question = EVD_TEXT("q")};
+        const struct evd_resolution resolution = {.answers = {&chosen, cases[i].chosen != NULL}};
+        struct evd_errors errors;
+        if (cases[i].chosen != NULL) chosen.value = text_value(cases[i].chosen);
+        comparison.published = evd_definition_compile(form_of(CHOICE("new", "c", "d")), &arena);
+        comparison.history = (struct evd_form_history){events, 1};
+        comparison.mapped_seq = 2;
+        comparison.definition = evd_comparison_definition(&comparison, &arena);
+        evd_errors_init(&errors, &arena);
+        evd_compare(&comparison, &resolution, &errors);
+        struct evd_gold_answers gold = evd_resolve(&comparison, &resolution, true, &errors);
+        ck_assert_str_eq(errors.total > 0 ? summary_of(&errors)
+                                          : evd_text_copy(&arena, gold.answers->value->text).bytes,
+                         cases[i].result);
+    }
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: comparison", instances_pair_by_name_then_by_reference_then_by_answers,
+              gold_of_the_release_is_checked_under_its_pairing_by_id,
+              an_unpaired_instance_stands_alone_and_can_be_paired_again,
+              options_are_mapped_and_gold_takes_no_removed_one)

@@ -1,0 +1,95 @@
+#include "../forms.h"
+#include "evidenced/domain/results/methods.h"
+#include "evidenced/records/keys.h"
+
+static evd_uuid id_of(uint64_t number) {
+    return evd_made_id("test", evd_uuid_nil(), evd_uuid_nil(), number);
+}
+
+/* `first` and `last` have a letter for each reviewer's independent and current vote. `origin` -1: no adjudication. */
+static void add_study(struct evd_methods_screening *screening, const char *first, const char *last, int origin,
+                      struct evd_arena *memory) {
+    struct evd_agreement agreement = {.mode = evd_name_of(EVD_AGREEMENT_TIE_BREAK)};
+    const struct evd_profile profile = {.published_seq = 1, .agreement = &agreement};
+    struct evd_vote votes[3], adjudication = {.decision = id_of(9), .verdict = evd_name_of(EVD_VERDICT_INCLUDE)};
+    struct evd_rating ratings[3];
+    evd_uuid inputs[3];
+    struct evd_profile_summary entry = {.votes = {votes, strlen(last)}, .adjudicated_inputs = {inputs, strlen(last)}};
+    for (size_t i = 0; last[i] != '\0'; i++) {
+        inputs[i] = id_of(i);
+        votes[i] =
+            (struct evd_vote){.reviewer = id_of(i),
+                              .decision = id_of(i),
+                              .profile_seq = 1,
+                              .verdict = evd_name_of(last[i] == 'i' ? EVD_VERDICT_INCLUDE : EVD_VERDICT_EXCLUDE)};
+    }
+    for (size_t i = 0; first[i] != '\0'; i++)
+        ratings[i] = (struct evd_rating){.rater = id_of(i), .category = id_of((uint64_t)first[i])};
+    if (origin >= 0) {
+        adjudication.origin.value = origin;
+        entry.adjudication = &adjudication;
+    }
+    const struct evd_methods_votes study = {.entry = &entry, .ratings = ratings, .rating_count = strlen(first)};
+    evd_methods_add_votes(screening, &profile, &study, memory);
+}
+
+START_TEST(the_methods_say_how_each_study_was_decided) {
+    static const struct {
+        const char *first, *last;
+        int origin;
+        const char *sentence;
+    } cases[] = {
+        {"", "i", -1, "were screened [no decision is final yet].\n"},
+        {"ii", "ii", -1, "100.0% (kappa is undefined, because all votes were the same).\n"},
+        {"ie", "ie", -1, "[no decision is final yet]. Where reviewers voted independently (n = 1)"},
+        {"ie", "ie", -1, "[The agreement includes records without a final decision (n = 1). Settle them.]\n"},
+        {"i", "i", -1, "were screened [no decision is final yet].\n"},
+        {"ie", "ii", -1, "settled by a reviewer changing their vote (n = 1).\n"},
+        {"ie", "iee", -1, "(Cohen's kappa = 0.00). Disagreements were settled by majority vote (n = 1).\n"},
+        {"iee", "iee", -1, "33.3% (Fleiss' kappa = -0.50)"},
+        {"ie", "ie", EVD_ADJUDICATION_CONSENSUS,
+         "settled by a consensus that one of the reviewers recorded (n = 1).\n"},
+        {"", "ee", EVD_ADJUDICATION_OVERRULE, "took part. [The reviewers' decision was overruled (n = 1)."},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_arena memory;
+        struct evd_uuid_map counters;
+        struct evd_buffer out;
+        struct evd_text entries;
+        evd_arena_init(&memory, 64 * EVD_MIB);
+        evd_uuid_map_init(&counters, &memory, 16);
+        evd_buffer_init(&out, &memory, EVD_KIB);
+        struct evd_methods_screening screening = {.ratings.counters = &counters};
+        add_study(&screening, cases[i].first, cases[i].last, cases[i].origin, &memory);
+        const struct evd_flow_rules rules = {0};
+        const struct evd_methods methods = {.flow = evd_flow_finish(evd_flow_tally_new(&memory), &rules, &entries),
+                                            .screenings = &screening,
+                                            .screening_count = 1};
+        evd_methods_write(&methods, &out);
+        const char *text = evd_text_copy(&memory, evd_buffer_text(&out)).bytes;
+        ck_assert_msg(strstr(text, cases[i].sentence) != NULL, "case %zu: %s", i, text);
+        evd_arena_done(&memory);
+    }
+}
+END_TEST
+
+START_TEST(an_undone_import_dates_its_source_only_if_no_other_does) {
+    /* A letter for each day's import: counted or undone. Then the first and the last day, from 0. */
+    static const char *const cases[][2] = {{"u", "00"}, {"uu", "01"}, {"uc", "11"}, {"cu", "00"}, {"ucucu", "13"}};
+    struct evd_arena memory;
+    evd_arena_init(&memory, EVD_MIB);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_methods methods = {0};
+        for (size_t day = 0; cases[i][0][day] != '\0'; day++)
+            evd_methods_add_import(&methods, EVD_TEXT("Embase"), evd_text_print(&memory, "%zu", day),
+                                   cases[i][0][day] == 'u', &memory);
+        ck_assert_uint_eq(methods.imports.count, 1);
+        ck_assert_int_eq(methods.imports.items[0].first_day.bytes[0], cases[i][1][0]);
+        ck_assert_int_eq(methods.imports.items[0].last_day.bytes[0], cases[i][1][1]);
+    }
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: methods", the_methods_say_how_each_study_was_decided,
+              an_undone_import_dates_its_source_only_if_no_other_does)

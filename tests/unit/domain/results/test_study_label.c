@@ -1,0 +1,59 @@
+#include "../forms.h"
+#include "evidenced/domain/results/study_label.h"
+
+START_TEST(a_label_is_the_first_surname_and_the_year) {
+    static const struct {
+        const char *authors, *custom_id, *title, *label;
+    } cases[] = {
+        {"Aronson, J. D.; Palmer, C. E.", "", "", "Aronson 1948"},
+        {"Aronson JD, Palmer CE", "", "", "Aronson 1948"},
+        {"Aronson J.D. and Palmer C.E.", "", "", "Aronson 1948"},
+        {"J. D. Aronson and C. E. Palmer", "", "", "Aronson 1948"},
+        {"Joseph D. Aronson", "", "", "Aronson 1948"},
+        {"van der Berg É Jr", "", "", "van der Berg 1948"},
+        {"Frimodt-Møller et al.", "", "", "Frimodt-Møller 1948"},
+        {"LI X", "", "", "LI 1948"},
+        {"王 伟", "", "", "王 伟 1948"},
+        {"TPT Madras", "", "", "TPT Madras 1948"},
+        {"Food and Drug Administration", "", "", "Food and Drug Administration 1948"},
+        {"Writing Group for the Women's Health Initiative of Investigators", "", "",
+         "Writing Group for the Women's Health Initiative of 1948"},
+        {"", "NCT00000102", "A trial", "NCT00000102 1948"},
+        {" ; ", "", "BCG vaccination among American Indians", "BCG vaccination among 1948"},
+        {"", "", "", "Anonymous 1948"},
+    };
+    begin();
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_study study = {.authors = evd_text_from(cases[i].authors),
+                                  .custom_id = evd_text_from(cases[i].custom_id),
+                                  .title = evd_text_from(cases[i].title),
+                                  .year = 1948};
+        ck_assert_str_eq(evd_study_label(&study, &arena).bytes, cases[i].label);
+    }
+    ck_assert_str_eq(evd_study_label(&(struct evd_study){0}, &arena).bytes, "Anonymous n.d.");
+    end();
+}
+END_TEST
+
+START_TEST(namesakes_are_lettered_and_studies_that_are_not_included_come_last) {
+    enum { MANY = 28 };
+    struct evd_labelled_study studies[4 + MANY] = {{.label = EVD_TEXT("Hart 1977"), .order = 0},
+                                                   {.label = EVD_TEXT("Hart 1977"), .order = 1, .is_included = true},
+                                                   {.label = EVD_TEXT("Abe 2001"), .order = 3, .is_included = true},
+                                                   {.label = EVD_TEXT("ABE 2001"), .order = 2, .is_included = true}};
+    begin();
+    for (uint32_t i = 4; i < 4 + MANY; i++)
+        studies[i] = (struct evd_labelled_study){.label = EVD_TEXT("Li 2020"), .order = i, .is_included = true};
+    evd_study_labels_make_unique(studies, 4 + MANY, &arena);
+    static const char *const first[] = {"ABE 2001a", "Abe 2001b", "Hart 1977", "Hart 1977b", "Li 2020a"};
+    for (size_t i = 0; i < sizeof first / sizeof *first; i++)
+        ck_assert_str_eq(studies[i].label.bytes, first[i]);
+    ck_assert(studies[2].is_included);
+    ck_assert_str_eq(studies[4 + 25].label.bytes, "Li 2020z");
+    ck_assert_str_eq(studies[4 + 27].label.bytes, "Li 2020ab");
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: study labels", a_label_is_the_first_surname_and_the_year,
+              namesakes_are_lettered_and_studies_that_are_not_included_come_last)

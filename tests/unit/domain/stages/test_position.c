@@ -1,0 +1,131 @@
+#include "../../../support/test.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/stages/position.h"
+
+#include <string.h>
+
+enum { MOST = 8 };
+
+/* Profiles and forms are letters, and stages digits. A dash is none. */
+static evd_uuid id_of(char name) {
+    return (evd_uuid){{name == '-' ? 0 : (unsigned char)name}};
+}
+
+static struct evd_uuids ids_of(const char *names, struct evd_arena *arena) {
+    struct evd_uuids ids = {EVD_NEW_ARRAY(arena, evd_uuid, MOST), 0};
+    for (; names != NULL && *names != '\0'; names++)
+        ids.items[ids.count++] = id_of(*names);
+    return ids;
+}
+
+/* Each stage is five characters: the required profile, its profile, its form, `b` if batched, and a space. */
+static struct evd_workflow workflow_of(const char *stages, struct evd_arena *arena) {
+    static const struct evd_stage_pool batched = {.batch_seq = 1};
+    struct evd_workflow workflow = {.stages = EVD_NEW_ARRAY(arena, struct evd_stage_rules, MOST)};
+    for (size_t at = 0; at < strlen(stages); at += 5, workflow.count++) {
+        struct evd_settings_version *settings = EVD_NEW(arena, struct evd_settings_version);
+        *settings = (struct evd_settings_version){.stage = id_of((char)('0' + workflow.count)),
+                                                  .requires_include = id_of(stages[at]),
+                                                  .profile = id_of(stages[at + 1]),
+                                                  .form = id_of(stages[at + 2])};
+        workflow.stages[workflow.count] =
+            (struct evd_stage_rules){.settings = settings, .pool = stages[at + 3] == 'b' ? &batched : NULL};
+    }
+    return workflow;
+}
+
+#define CHAIN    "-A-- AB-- B-f-"
+#define BATCHED  "-A-- AB-b B-fb"
+#define TWO_WAYS "-A-- -C-- AB-- CB-- B-f-"
+#define CYCLE    "BA-- AB-- B-f-"
+
+/* The expected positions have one character for each stage, then for profile B and form f. */
+static const struct {
+    const char *stages, *included, *excluded, *opened;
+    bool is_gone, is_not_retrieved, is_linked;
+    const char *expected;
+} rows[] = {
+    {CHAIN, .expected = "owwww"},
+    {CHAIN, .included = "A", .expected = "oowow"},
+    {CHAIN, .included = "AB", .expected = "ooooo"},
+    {CHAIN, .included = "AB", .is_gone = true, .expected = "ggggg"},
+    {CHAIN, .included = "A", .excluded = "B", .expected = "ooeoe"},
+    {CHAIN, .included = "B", .excluded = "A", .expected = "oeeee"},
+    {CHAIN, .included = "B", .expected = "owwww"},
+    {CHAIN, .excluded = "A", .expected = "oeeee"},
+    {CHAIN, .excluded = "B", .expected = "owewe"},
+    {CHAIN, .is_not_retrieved = true, .expected = "owwww"},
+    {CHAIN, .included = "A", .is_not_retrieved = true, .expected = "orwrw"},
+    {CHAIN, .included = "AB", .is_not_retrieved = true, .expected = "orrrr"},
+    {BATCHED, .included = "AB", .opened = "2", .expected = "onono"},
+    {BATCHED, .included = "AB", .is_not_retrieved = true, .expected = "orrrr"},
+    {BATCHED, .included = "B", .excluded = "A", .opened = "12", .expected = "oeeee"},
+    {TWO_WAYS, .included = "CB", .excluded = "A", .expected = "ooeoooo"},
+    {TWO_WAYS, .included = "B", .excluded = "A", .expected = "ooewwww"},
+    {TWO_WAYS, .included = "B", .excluded = "AC", .expected = "ooeeeee"},
+    {"-Bf-", .expected = "oow"},
+    {"-Bf-", .excluded = "B", .expected = "ooe"},
+    {"-Bf-", .included = "B", .expected = "ooo"},
+    {"-Bf-", .included = "B", .is_not_retrieved = true, .expected = "oor"},
+    {"--f- A-f-", .excluded = "A", .is_not_retrieved = true, .expected = "oeoo"},
+    {"B-f-", .included = "B", .expected = "ooo"},
+    {"-A--", .excluded = "A", .expected = "ooo"},
+    {CHAIN, .included = "AB", .is_linked = true, .expected = "oolol"},
+    {CHAIN, .included = "A", .is_linked = true, .expected = "oowow"},
+    {"-Bf-", .included = "B", .is_linked = true, .expected = "ool"},
+    {CYCLE, .expected = "wwwww"},
+    {CYCLE, .included = "AB", .expected = "ooooo"},
+    {CYCLE, .included = "B", .excluded = "A", .expected = "eeeee"},
+};
+
+START_TEST(the_first_row_that_applies_is_the_position) {
+    static const char letters[] = "gewralno";
+    struct evd_arena arena;
+    evd_arena_init(&arena, 1 << 20);
+    for (size_t row = 0; row < sizeof rows / sizeof *rows; row++) {
+        struct evd_workflow workflow = workflow_of(rows[row].stages, &arena);
+        const struct evd_position_facts facts = {.is_gone = rows[row].is_gone,
+                                                 .is_not_retrieved = rows[row].is_not_retrieved,
+                                                 .is_linked = rows[row].is_linked,
+                                                 .included_by = ids_of(rows[row].included, &arena),
+                                                 .excluded_by = ids_of(rows[row].excluded, &arena),
+                                                 .opened_in = ids_of(rows[row].opened, &arena)};
+        char found[MOST + 3] = "";
+        for (size_t i = 0; i < workflow.count; i++)
+            found[i] = letters[evd_position_in_stage(&workflow, &workflow.stages[i], &facts, &arena)];
+        found[workflow.count] = letters[evd_position_for_profile(&workflow, id_of('B'), &facts, &arena)];
+        found[workflow.count + 1] = letters[evd_position_for_form(&workflow, id_of('f'), &facts, &arena)];
+        ck_assert_msg(strcmp(found, rows[row].expected) == 0, "row %zu: %s", row, found);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+static const struct {
+    const char *stages;
+    char stage, required, profile;
+    bool is_cycle;
+} changes[] = {
+    {CHAIN, '0', 'B', 'A', true},    {CHAIN, '0', 'A', 'A', true},  {CHAIN, '9', 'B', 'A', true},
+    {CHAIN, '9', 'B', 'C', false},   {CHAIN, '1', 'B', 'A', false}, {CHAIN, '2', 'B', '-', false},
+    {TWO_WAYS, '1', 'B', 'C', true}, {CYCLE, '0', '-', 'A', false}, {CYCLE, '9', 'B', 'C', false},
+};
+
+START_TEST(a_stage_whose_profile_is_on_its_own_chain_makes_a_cycle) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, 1 << 20);
+    for (size_t row = 0; row < sizeof changes / sizeof *changes; row++) {
+        struct evd_workflow workflow = workflow_of(changes[row].stages, &arena);
+        const struct evd_settings_version settings = {.stage = id_of(changes[row].stage),
+                                                      .requires_include = id_of(changes[row].required),
+                                                      .profile = id_of(changes[row].profile)};
+        ck_assert_msg(evd_chain_contains(&workflow, &settings, settings.profile, &arena) == changes[row].is_cycle,
+                      "row %zu", row);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: position", the_first_row_that_applies_is_the_position,
+              a_stage_whose_profile_is_on_its_own_chain_makes_a_cycle)

@@ -1,0 +1,153 @@
+// A reconciler's choices: stored in the browser at once, and sent by the autosave that extraction uses too.
+import {
+  Autosave,
+  type DraftStatus,
+  type Reconciliation,
+  type Schemas,
+  type TextStore,
+  type Timers,
+} from '@evidenced/client';
+import { bodyOf } from '../api';
+import { BrowserCopy } from '../extraction/browser-copy';
+import { fingerprint, type Resolution } from './resolution';
+
+const RETRY_MS = 5000;
+
+/** `bases` are the fingerprints of what the server may have: the last confirmed write, and one that was under way. */
+type Unsent = { resolution: Resolution; inputEtag: string; bases: string[] };
+
+type Options = {
+  task: Reconciliation;
+  stored: Resolution;
+  inputEtag: string;
+  store: TextStore;
+  name: string;
+  timers: Timers;
+};
+
+export class ResolutionDraft {
+  readonly task: Reconciliation;
+  resolution: Resolution;
+  /** Unsent choices from a closed tab, which no longer fit the task. */
+  setAside: Resolution | null;
+  error: unknown = null;
+  claimHeld = true;
+  onChange = (): void => undefined;
+  readonly #inputEtag: string;
+  readonly #unsent: BrowserCopy<Unsent>;
+  readonly #setAside: BrowserCopy<Resolution>;
+  readonly #autosave: Autosave;
+  #stored: Resolution;
+  #unconfirmed: Resolution | null = null;
+  #isKeptHere = true;
+  /** The server refused it, so only an edit or a flush sends again. */
+  #refused: Resolution | null = null;
+
+  constructor({ task, stored, inputEtag, store, name, timers }: Options) {
+    this.task = task;
+    this.resolution = this.#stored = stored;
+    this.#inputEtag = inputEtag;
+    this.#unsent = new BrowserCopy(store, name);
+    this.#setAside = new BrowserCopy(store, `${name} set aside`);
+    this.setAside = this.#setAside.read();
+    this.#autosave = new Autosave({
+      timers,
+      isDue: () => this.#isDirty && this.resolution !== this.#refused,
+      write: async () => {
+        this.error = await this.#write().then(
+          () => null,
+          (error: unknown) => error,
+        );
+      },
+      onSettled: () => this.onChange(),
+    });
+  }
+
+  get state(): { status: DraftStatus; unsent: number; isKeptHere: boolean } {
+    return { status: this.#status(), unsent: Number(this.#isDirty), isKeptHere: this.#isKeptHere };
+  }
+
+  /** Continues with what a closed tab left. Resolves to whether that has changed the server's draft. */
+  async resume(): Promise<boolean> {
+    const left = this.#unsent.read();
+    const stored = fingerprint(this.#stored);
+    if (!left) return false;
+    if (fingerprint(left.resolution) === stored) {
+      this.#unsent.remove();
+    } else if (left.inputEtag === this.#inputEtag && left.bases.includes(stored)) {
+      this.set(left.resolution);
+      await this.flush();
+      return !this.error;
+    } else {
+      this.setAside = left.resolution;
+      if (this.#setAside.write(left.resolution)) this.#unsent.remove();
+    }
+    return false;
+  }
+
+  discardSetAside(): void {
+    this.setAside = null;
+    this.#setAside.remove();
+  }
+
+  set(resolution: Resolution): void {
+    this.resolution = resolution;
+    this.#storeInBrowser();
+    this.#autosave.schedule();
+    this.onChange();
+  }
+
+  /** Sends what is unsent. A failure is left in `error`. */
+  flush(): Promise<void> {
+    return this.#autosave.flush();
+  }
+
+  /** Rejects unless the server has the current resolution. */
+  async send(): Promise<void> {
+    await this.flush();
+    if (this.error) throw this.error;
+  }
+
+  wake(): void {
+    this.#autosave.backOff(0);
+    void this.flush();
+  }
+
+  /** What is unsent is left for `resume`. */
+  close(): void {
+    this.#autosave.close();
+  }
+
+  get #isDirty(): boolean {
+    return this.resolution !== this.#stored;
+  }
+
+  #status(): DraftStatus {
+    if (this.error) return this.#unconfirmed ? 'offline' : 'refused';
+    if (this.#isDirty) return 'dirty';
+    return this.resolution.answers.length > 0 || this.resolution.withdrawn?.length ? 'saved' : 'idle';
+  }
+
+  #storeInBrowser(): void {
+    if (!this.#isDirty) this.#unsent.remove();
+    const bases = [this.#stored, this.#unconfirmed ?? this.#stored].map(fingerprint);
+    this.#isKeptHere =
+      !this.#isDirty || this.#unsent.write({ resolution: this.resolution, inputEtag: this.#inputEtag, bases });
+  }
+
+  async #write(): Promise<void> {
+    while (this.#isDirty) {
+      // A write whose response was lost must be repeated unchanged, or the next one would look stale.
+      const sent = (this.#unconfirmed ??= this.resolution);
+      this.#storeInBrowser();
+      const fate = await this.task.autosave(sent, { patienceMs: RETRY_MS });
+      const isRefused = fate.kind === 'refused' && !fate.problem.retryable;
+      if (isRefused) this.#refused = sent;
+      if (isRefused || fate.kind === 'success') this.#unconfirmed = null;
+      else this.#autosave.backOff(RETRY_MS);
+      this.claimHeld = bodyOf<Schemas['ReconciliationDraftReceipt']>(fate).claimHeld;
+      this.#stored = sent;
+      this.#storeInBrowser();
+    }
+  }
+}

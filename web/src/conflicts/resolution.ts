@@ -1,0 +1,74 @@
+// A reconciler's choices, laid over the answers that the reviewers agree on. Pure.
+import type { Place, Schemas } from '@evidenced/client';
+import { elementOf, keyOf, type Answer, type FormTree, type Value } from '../extraction/tree';
+import { mergeQuotes, type Quote } from '../quotes/quote';
+
+export type Resolution = Schemas['ResolutionInput'];
+export type Row = Schemas['ComparisonRow'];
+
+/** A to Z, then AA. */
+export const candidateLabel = (index: number): string =>
+  (index < 26 ? '' : candidateLabel(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
+
+export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
+  new Set([...answers, ...(withdrawn ?? [])].map(keyOf));
+
+/** Equal for resolutions that say the same, whichever members the server added or left out. */
+export const fingerprint = ({ answers, withdrawn, pairs, unpaired }: Resolution): string =>
+  JSON.stringify([
+    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null, answer.quotes ?? []]),
+    withdrawn?.map(keyOf) ?? [],
+    pairs?.map(({ instance, sameAs }) => [instance, sameAs]) ?? [],
+    unpaired?.map(({ instance, candidate }) => [instance, candidate]) ?? [],
+  ]);
+
+export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
+  const decided = decidedKeys(resolution);
+  const agreed = rows
+    .filter((row) => row.agreed && !decided.has(keyOf(row)))
+    .map(({ question, path, values }) => ({
+      question,
+      path,
+      value: values[0]!.value,
+      notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null,
+      quotes: mergeQuotes(values.map(({ quotes }) => quotes ?? [])),
+    }));
+  return [...agreed, ...resolution.answers];
+}
+
+/** An undefined value leaves the question unanswered. */
+export function choose(
+  resolution: Resolution,
+  { question, path }: Place,
+  value: Value | undefined,
+  notes?: string | null,
+  quotes?: Quote[] | null,
+): Resolution {
+  const key = keyOf({ question, path }),
+    others = (place: Place) => keyOf(place) !== key;
+  const answers = resolution.answers.filter(others),
+    withdrawn = resolution.withdrawn?.filter(others) ?? [];
+  if (value === undefined) withdrawn.push({ question, path });
+  else answers.push({ question, path, value, notes, quotes, baseRevision: null });
+  return { ...resolution, answers, withdrawn };
+}
+
+/** Takes a candidate's instance out of the row: by undoing the pairs that put it there, if there are any. */
+export function separate(resolution: Resolution, row: Row, candidate: string): Resolution {
+  const instance = elementOf(row)!;
+  const pairs = resolution.pairs ?? [];
+  if (pairs.some(({ sameAs }) => sameAs === instance))
+    return { ...resolution, pairs: pairs.filter(({ sameAs }) => sameAs !== instance) };
+  return { ...resolution, unpaired: [...(resolution.unpaired ?? []), { instance, candidate }] };
+}
+
+/** What to publish: everything that the choices have made inapplicable is withdrawn. */
+export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTree): Resolution {
+  const hidden = rows.filter((row) => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
+  const asked = (place: Place) => tree.asks(place);
+  return {
+    ...resolution,
+    answers: resolution.answers.filter(asked),
+    withdrawn: [...(resolution.withdrawn?.filter(asked) ?? []), ...hidden],
+  };
+}

@@ -1,0 +1,110 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../context';
+import { LeftOut } from './left-out';
+import { Choice, Download } from '../ui/controls';
+import { Card, Loaded, Note, Page } from '../ui/layout';
+import { useQueryState } from '../ui/location';
+import { useRead } from '../ui/query';
+import { BiasFigures } from './bias-figures';
+import {
+  extensionOf,
+  filesAsOf,
+  FORM_DOWNLOADS,
+  MANUSCRIPT_DOWNLOADS,
+  PROJECT_DOWNLOADS,
+  savedName,
+  type DownloadRow,
+  type FormScope,
+} from './downloads';
+import { FlowScope, useAsOf } from '../prisma/flow-scope';
+import { MethodsDraft } from './methods-draft';
+import { Omissions } from './omissions';
+import { hasEffects, hasJudgements, resultDownloads } from './results-downloads';
+
+function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string }) {
+  return (
+    <ul class="list">
+      {rows.map(({ title, about, files }) => (
+        <li class="row">
+          <div class="grow">
+            <strong>{title}</strong>
+            <p class="muted">{about}</p>
+          </div>
+          {files.map(({ name, label, load }) => (
+            <Download name={savedName([formName, title, label], name)} load={() => load(scope)}>
+              {label ?? extensionOf(name).toUpperCase()}
+            </Download>
+          ))}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function FormExports({ scope, name, version }: { scope: FormScope; name: string; version: number }) {
+  const { api } = useProject();
+  const { form } = scope;
+  const isCurrent = !useAsOf();
+  const published = useRead(['questions', form, version], () => api.questions(form, version));
+  return (
+    <Loaded from={published}>
+      {(questions) => (
+        <>
+          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
+          {isCurrent && (hasEffects(questions) || hasJudgements(questions)) && <Omissions form={form} />}
+          {isCurrent && hasJudgements(questions) && <BiasFigures form={form} />}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+export function ExportsPage() {
+  const { api, hasRole } = useProject();
+  const forms = useRead(['forms'], () => api.all('/forms', {}));
+  const [names, setNames] = useState(false);
+  const [readable, setReadable] = useState(true);
+  const previous = useQueryState()[0].previous || undefined;
+  const asOf = useAsOf();
+  const scope = { api: filesAsOf(api, asOf), names, readable };
+  return (
+    <Page
+      title="Exports"
+      actions={
+        <>
+          <Choice checked={names} onChange={() => setNames(!names)}>
+            Include reviewers’ names
+          </Choice>
+          <Choice checked={!readable} onChange={() => setReadable(!readable)}>
+            Column names for scripts
+          </Choice>
+        </>
+      }
+    >
+      <FlowScope />
+      {asOf && <Note>The downloads have the votes and answers of that day. Titles and names are today’s.</Note>}
+      <Card title="For the manuscript">
+        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
+        <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
+      </Card>
+      <Card title="Project">
+        {hasRole('reviewer') && (
+          <small>
+            Because you also review, these files leave out others’ votes on studies that are still undecided.
+          </small>
+        )}
+        <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
+      </Card>
+      <Loaded from={forms}>
+        {(items) =>
+          items.map(({ id, name, publishedVersion }) => (
+            <Card key={id} title={name}>
+              {publishedVersion && !asOf && <LeftOut form={id} />}
+              <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
+            </Card>
+          ))
+        }
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,69 @@
+// A form's exports for analysis. Which of them it has depends on what its questions measure.
+import type { Question } from '../extraction/tree';
+import type { DownloadFile, DownloadRow, FormScope } from './downloads';
+
+export const FIGURES = [
+  { name: 'risk-of-bias-traffic-light.svg', label: 'Traffic lights' },
+  { name: 'risk-of-bias-summary.svg', label: 'Summary' },
+] as const;
+
+type Table = 'results.csv' | 'results.xlsx' | 'results-codebook.csv' | 'effects.csv' | 'left-out.csv';
+type Name = Table | 'risk-of-bias.csv' | (typeof FIGURES)[number]['name'];
+
+const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
+  name,
+  label,
+  load: ({ api, form }) => api.file(`/forms/{form}/exports/${name}`, { form }),
+});
+
+const measuresAny = (questions: Question[], ...wanted: Question['measures'][]): boolean =>
+  questions.some(({ measures }) => wanted.includes(measures));
+
+export const hasEffects = (questions: Question[]): boolean => measuresAny(questions, 'events', 'mean', 'sd', 'se');
+export const hasJudgements = (questions: Question[]): boolean => measuresAny(questions, 'biasDomain', 'biasOverall');
+
+const CHARACTERISTICS: DownloadRow<FormScope> = {
+  title: 'Study characteristics',
+  about: 'One row per study, for the table in your paper.',
+  files: [
+    {
+      name: 'characteristics.xlsx',
+      load: ({ api, form }) => api.file('/forms/{form}/exports/characteristics.xlsx', { form }),
+    },
+    {
+      name: 'characteristics.csv',
+      load: ({ api, form }) => api.file('/forms/{form}/exports/characteristics.csv', { form }, { bom: true }),
+    },
+  ],
+};
+const RESULTS: DownloadRow<FormScope> = {
+  title: 'Results table',
+  about: 'All reconciled data as one flat table, for R, Stata or Excel.',
+  files: [file('results.xlsx'), file('results.csv'), file('results-codebook.csv', 'Codebook')],
+};
+const EFFECTS: DownloadRow<FormScope> = {
+  title: 'Effect table',
+  about: 'One row per comparison, outcome and time, ready for metafor.',
+  files: [file('effects.csv')],
+};
+const JUDGEMENTS: DownloadRow<FormScope> = {
+  title: 'Risk of bias',
+  about: 'A table for robvis, and two figures in SVG.',
+  files: [file('risk-of-bias.csv'), ...FIGURES.map(({ name, label }) => file(name, label))],
+};
+const LEFT_OUT: DownloadRow<FormScope> = {
+  title: 'Left out',
+  about: 'Each study or result that these files leave out, and why. Removed and merged studies are not listed.',
+  files: [file('left-out.csv')],
+};
+
+export const resultDownloads = (questions: Question[]): DownloadRow<FormScope>[] =>
+  questions.length === 0
+    ? []
+    : [
+        CHARACTERISTICS,
+        RESULTS,
+        ...(hasEffects(questions) ? [EFFECTS] : []),
+        ...(hasJudgements(questions) ? [JUDGEMENTS] : []),
+        LEFT_OUT,
+      ];

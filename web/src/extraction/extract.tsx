@@ -1,0 +1,166 @@
+// The extraction form. The client's Draft stores, sends and recovers the input; this page shows its state.
+import type { Draft, Schemas } from '@evidenced/client';
+import { useLayoutEffect } from 'preact/hooks';
+import { nullIfMissing, ok, type ProjectApi } from '../api';
+import { useProject } from '../context';
+import { draftsClosed, holdDraft } from './hold-draft';
+import { Questions, SubmitError } from './questions';
+import { SaveStatus } from './save-status';
+import { useForm } from './use-form';
+import { StudyLink } from '../ui/study-link';
+import { Button } from '../ui/controls';
+import { useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
+import { ErrorNote, Loaded, Note, Page } from '../ui/layout';
+import { StudySource } from '../viewer/study-source';
+import { holdClaim } from '../work/next';
+import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
+
+type Props = { stage: Schemas['StageView']; study: string };
+
+const savedAs = ({ sessionState }: Draft['state']) =>
+  sessionState === 'completed' ? 'Completed' : sessionState === 'savedIncomplete' ? 'Saved' : undefined;
+
+async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSignal) {
+  const ids = { study, form: stage.formId! };
+  await draftsClosed();
+  const [record, reports, { publishedVersion }, session] = await Promise.all([
+    api.get('/studies/{study}', ids),
+    api.get('/studies/{study}/reports', ids),
+    api.get('/forms/{form}', ids),
+    api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
+  ]);
+  if (!publishedVersion) throw new Error('This form has not been published yet.');
+  const formVersion = (session?.versionId && session.formVersion) || publishedVersion;
+  const questions = await api.questions(ids.form, formVersion);
+  // Somebody who lost their slot can still read what they typed.
+  let claimError: unknown;
+  const endClaim = session?.versionId
+    ? null
+    : await holdClaim(api, stage.id, study, signal).catch((error: unknown) => void (claimError = error));
+  const { draft } = ok(await api.client.openDraft({ ...ids, project: api.project, stage: stage.id, formVersion }));
+  holdDraft(draft, signal);
+  const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
+  return { record, mainReport, questions, draft, endClaim, claimError, formVersion, publishedVersion };
+}
+
+function Editor({
+  stage,
+  study,
+  opened,
+  reopen,
+}: Props & { opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> }) {
+  const { api, link, archived } = useProject(),
+    navigate = useNavigate(),
+    action = useAction(),
+    redraw = useRedraw();
+  const { draft, questions, publishedVersion, mainReport } = opened,
+    { versionId, changed, sessionState } = draft.state,
+    canEdit = draft.state.canEdit && !archived && !mainReport;
+  const form = useForm(questions, {
+    read: () => draft.allShown(),
+    write: (place, value, notes, quotes) =>
+      value === undefined ? draft.withdraw(place) : draft.answer(place, value, notes, quotes ?? []),
+  });
+  const { tree } = form;
+  const shared = { draft, tree, action };
+  useLayoutEffect(() => draft.subscribe(redraw), [draft]);
+
+  function advance() {
+    opened.endClaim?.();
+    navigate(link('next', stage.id));
+  }
+
+  return (
+    <div class="stack">
+      {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
+      {opened.formVersion < publishedVersion && (
+        <Note>
+          <span class="grow">
+            There is a newer version of this form. Your answers carry over, and you then need to complete it.
+          </span>
+          <Button action={action} onClick={() => draft.upgrade(publishedVersion, INDEPENDENT).then(ok).then(reopen)}>
+            Use version {publishedVersion}
+          </Button>
+        </Note>
+      )}
+      <ConflictCopies {...shared} />
+      <Questions form={form} error={action.error} disabled={!canEdit} />
+      <LeftoverAnswers {...shared} />
+      <div class="card row toolbar">
+        <DraftWarnings {...shared} />
+        <SubmitError error={action.error} tree={tree} />
+        <ChangedElsewhere {...shared} shown={form.lastRead} />
+        <span class="status" role="status">
+          <SaveStatus state={draft.state} idle={savedAs(draft.state)} />
+        </span>
+        {!versionId && changed === 0 && !mainReport && (
+          <Button
+            action={action}
+            kind="quiet"
+            onClick={() => api.post('/stages/{stage}/studies/{study}/skip', { stage: stage.id, study }).then(advance)}
+          >
+            Skip
+          </Button>
+        )}
+        {changed > 0 && canEdit && (
+          <Button
+            action={action}
+            kind="quiet"
+            confirm="Discard everything you entered since the last Save?"
+            onClick={() => draft.discard().then(ok)}
+          >
+            Discard
+          </Button>
+        )}
+        <Button
+          action={action}
+          disabled={!canEdit || changed === 0}
+          onClick={() => draft.save(INDEPENDENT).then(ok).then(opened.endClaim)}
+          confirm={
+            sessionState === 'completed'
+              ? 'Saving marks this form as unfinished until you complete it again. Continue?'
+              : undefined
+          }
+        >
+          Save
+        </Button>
+        <Button
+          action={action}
+          disabled={!canEdit}
+          kind="primary"
+          onClick={() => draft.complete(INDEPENDENT).then(ok).then(advance)}
+        >
+          Complete
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+export function ExtractPage(props: Props) {
+  const { api, link } = useProject(),
+    page = useLoad((signal) => open(api, props, signal));
+  return (
+    <Page title={props.stage.name} lead="Your answers are stored as you type. Complete the form to hand it in.">
+      <Loaded from={page}>
+        {(opened) => (
+          <>
+            {opened.mainReport && (
+              <Note tone="warn">
+                <p>
+                  This study is extracted under its main report:{' '}
+                  <StudyLink study={opened.mainReport} href={link('extract', props.stage.id, opened.mainReport)} />.
+                  Answers on this report do not count while it is linked.
+                </p>
+              </Note>
+            )}
+            <div class="columns writing">
+              <StudySource study={opened.record} />
+              <Editor {...props} opened={opened} reopen={page.reload} />
+            </div>
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,15 @@
+import type { Schemas } from '@evidenced/client';
+import { Table } from '../ui/layout';
+import { nameOf, useMembers } from '../ui/members';
+
+/** Each reviewer's decisions, to compare with the other tool. */
+export function DecisionCounts({ reviewers = [] }: { reviewers?: Schemas['DecisionCount'][] }) {
+  const members = useMembers();
+  if (reviewers.length === 0) return null;
+  return (
+    <Table
+      columns={['Reviewer', 'Included', 'Excluded']}
+      rows={reviewers.map(({ reviewerId, includes, excludes }) => [nameOf(reviewerId, members), includes, excludes])}
+    />
+  );
+}

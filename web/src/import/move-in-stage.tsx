@@ -1,0 +1,93 @@
+// Moving in: loading files into an external stage.
+import type { OperationView, Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { ImportReport, Upload, type UploadProps } from './upload';
+import { useProject } from '../context';
+import { textOf } from '../ui/controls';
+import { count } from '../ui/format';
+import { Note, Page, Totals } from '../ui/layout';
+import { Cutover } from './cutover';
+import { DecisionCounts } from './decision-counts';
+import { readingOptions } from './file-options';
+import { LoadFields, loadOptions } from './load-fields';
+import { useReading } from './reading-options';
+import { sentenceOf } from '../refusals';
+
+const UNKNOWN_DECISION = 'This decision is not understood. Give the meaning of each code, or choose the other list.';
+
+function LoadReport({ operation }: { operation: OperationView }) {
+  if (operation.kind === 'import')
+    return (
+      <>
+        <Note>
+          Some of these studies are not in the project yet, so the file is first imported as a search result.
+          {operation.counts.matched > 0 && ' PRISMA will count the records that are already present as duplicates.'}
+        </Note>
+        <ImportReport operation={operation} />
+      </>
+    );
+  if (!operation.result?.bulkUpdate) return null;
+  const { changed, unchanged, refused, reviewers, refusals = [], ignoredColumns = [] } = operation.result.bulkUpdate;
+  return (
+    <>
+      <Totals values={{ 'Studies with changes': changed, 'Loaded before': unchanged, 'Rows with problems': refused }} />
+      <DecisionCounts reviewers={reviewers} />
+      {ignoredColumns.length > 0 && <small>Columns that were not read: {ignoredColumns.join(', ')}</small>}
+      {refusals.map(({ row, code, message }) => (
+        <p class="error">
+          Row {row}: {code === 'notADecision' ? UNKNOWN_DECISION : (sentenceOf(code) ?? message)}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function applyLabel({ kind, counts, result }: OperationView): string | null {
+  if (kind === 'import') return `Import ${count(counts.added + counts.matched, 'record')} and continue`;
+  const changed = result?.bulkUpdate?.changed;
+  return changed ? `Load the work on ${count(changed, 'study', 'studies')}` : null;
+}
+
+export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
+  const { api, link } = useProject();
+  const columns = useReading();
+  const [changes, setChanges] = useState(0);
+  const { operations } = api.client;
+
+  const send: UploadProps['send'] = async (file, data, options, previewed) => {
+    const load = (dryRun: boolean) =>
+      operations.loadExternalData(api.project, stage.id, file, { ...options, ...loadOptions(data), dryRun });
+    if (previewed?.kind === 'bulkUpdate') return load(false);
+    const references = { ...options, ...readingOptions(data), source: textOf(data, 'source') };
+    const imported = columns.learn(await operations.importFile(api.project, file, references));
+    const added = imported.outcome === 'Done' && imported.operation.counts.added > 0;
+    // A file that is no list of references can still name its studies by id, so its load is checked too.
+    const needsUser = previewed ? imported.outcome !== 'Done' : added;
+    return needsUser ? imported : columns.learn(await load(true));
+  };
+
+  return (
+    <Page title={`Move in: ${stage.name}`} lead="Each file is checked first, and can be undone until you finish.">
+      {stage.source === 'external' ? (
+        <Upload
+          kind="bulkUpdate"
+          send={send}
+          applyLabel={applyLabel}
+          Report={LoadReport}
+          onChanged={() => setChanges((n) => n + 1)}
+          beforeHistory={<Cutover key={changes} stage={stage.id} />}
+        >
+          <LoadFields stage={stage} columns={columns} />
+        </Upload>
+      ) : (
+        <Note tone="good">
+          <span class="grow">
+            This stage is open for work. Where reviewers disagreed, there is a conflict to resolve.
+          </span>
+          <a href={link('conflicts')}>Go to the conflicts</a>
+          <a href={link('move-in')}>Move in the next stage</a>
+        </Note>
+      )}
+    </Page>
+  );
+}

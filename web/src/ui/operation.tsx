@@ -1,0 +1,16 @@
+import type { OperationView } from '@evidenced/client';
+import { words } from './format';
+
+/** Shows nothing unless the operation is running. */
+export function OperationProgress({ operation }: { operation?: OperationView }) {
+  if (operation?.status !== 'running') return null;
+  const { total, done, checked } = operation.progress,
+    reached = done || checked || 0;
+  return (
+    <label>
+      {operation.phase === 'judging' ? 'Checking' : words(operation.phase)}…{' '}
+      {total > 0 && `${reached.toLocaleString('en')} of ${total.toLocaleString('en')}`}
+      <progress {...(total > 0 && { max: total, value: reached })} />
+    </label>
+  );
+}

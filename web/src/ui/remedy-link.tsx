@@ -1,0 +1,17 @@
+import { useContext } from 'preact/hooks';
+import { Failure } from '../api';
+import { ProjectContext } from '../context';
+import { remedyOf } from '../refusals';
+
+const OPEN_STUDY = /\/(?:screen|extract)\/([\w-]+\/[\w-]+)/;
+
+/** A link to the page that resolves `error`, if there is one and it is not the current page. */
+export function RemedyLink({ error }: { error: unknown }) {
+  const project = useContext(ProjectContext);
+  if (!project || !(error instanceof Failure)) return null;
+  const remedy = remedyOf(error.result.problem ?? error.result, project.hasRole);
+  if (!remedy) return null;
+  const study = remedy.path === 'changes' && OPEN_STUDY.exec(location.hash)?.[1];
+  const href = study ? project.link(remedy.path, study) : project.link(remedy.path);
+  return href === location.hash ? null : <a href={href}>{remedy.label}</a>;
+}
