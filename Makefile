@@ -10,8 +10,9 @@ BUILD   ?= build
 # mk/libraries names the pkg-config modules, for configure and for the fallback without it.
 PKG_CONFIG ?= pkg-config
 ifndef PKG_LIBS
-PKG_CFLAGS := $(shell $(PKG_CONFIG) --cflags $(shell cat mk/libraries))
-PKG_LIBS   := $(shell $(PKG_CONFIG) --libs $(shell cat mk/libraries))
+MODULES    := $(shell PKG_CONFIG=$(PKG_CONFIG) sh mk/libraries)
+PKG_CFLAGS := $(shell $(PKG_CONFIG) --cflags $(MODULES))
+PKG_LIBS   := $(shell $(PKG_CONFIG) --libs $(MODULES))
 ifeq ($(PKG_LIBS),)
 ifneq ($(filter-out help clean format format-check arch-check tools-check uninstall,$(or $(MAKECMDGOALS),all)),)
 $(error a library is missing; run: sh deploy/bootstrap)
@@ -93,15 +94,16 @@ HEADERS   := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h
 
 .DELETE_ON_ERROR:
 .SUFFIXES:
-.PHONY: all programs tests clean FORCE
+.PHONY: all programs tests clean help FORCE
 
 ## make                 build evidenced and evidencectl (PROFILE=release; test, asan, tsan, coverage, fuzz)
 all: programs
 
-include $(sort $(wildcard mk/*.mk))
+# In this order: a file may use the variables of those before it as prerequisites.
+include $(patsubst %,mk/%.mk,check api suites console lint sim bench mongodb upgrade docs install deploy)
 
 programs: $(PROGRAMS)
-## make tests           build the test programs too
+# tests: build the test programs too
 tests: $(TESTS) $(PROGRAM_TESTS)
 
 # Every object depends on this stamp, whose content is the profile's flags: change a flag and all is rebuilt.
@@ -145,6 +147,9 @@ $(CTL_TESTS): TESTED = $(CTL)
 $(FAULTFS): tests/support/faultfs.c
 	@mkdir -p $(@D)
 	$(CC) -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -o $@ $< -ldl
+
+help:
+	@sed -n 's/^## //p' Makefile mk/*.mk
 
 ## make clean           remove build/
 clean:

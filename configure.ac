@@ -10,7 +10,7 @@ AS_IF([test "x$PKG_CONFIG" = xno], [AC_MSG_ERROR([pkg-config is missing; run: sh
 EVD_CFLAGS=
 EVD_LIBS=
 # A shell loop instead of PKG_CHECK_MODULES: plain autoconf leaves that macro unexpanded and exits 0.
-for module in $(cat "$srcdir/mk/libraries"); do
+for module in $(PKG_CONFIG=$PKG_CONFIG sh "$srcdir/mk/libraries"); do
     AC_MSG_CHECKING([for $module])
     evd_version=$($PKG_CONFIG --modversion $module 2>/dev/null)
     AS_IF([test -z "$evd_version"],

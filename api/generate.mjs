@@ -4,12 +4,11 @@
 //
 // Facts come from TABLES, descriptions from prose.yaml and the features' TEXT files. A missing or unused one is an error.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import yaml from 'yaml';
 
 const here = dirname(fileURLToPath(import.meta.url));
-const yaml = createRequire(join(here, '../tests/http/package.json'))('yaml');
 const tables = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 const out = process.argv[3];
 

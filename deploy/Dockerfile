@@ -11,6 +11,7 @@ COPY mk mk
 COPY include include
 COPY src src
 RUN make -j"$(nproc)"
+COPY .npmrc package.json package-lock.json ./
 COPY api/client api/client
 COPY web web
 RUN make console

@@ -1,15 +1,24 @@
 # The description of the API: made from the service's own tables and the words in api/prose.yaml, so that it cannot differ
-# from what the service does. Needs node and npm; their packages are pinned in tests/http/package-lock.json.
-# The stages are in mk/client.mk.
+# from what the service does.
 
 NODE ?= node
 NPM  ?= npm
 
+# A user who only builds the console does not wait for the tools of the checks.
+NPM_SCOPE    = $(if $(filter-out all console console-if-possible install run,$(MAKECMDGOALS)),all,console)
+NPM_PACKAGES = node_modules/.installed-$(NPM_SCOPE)
+NPM_CI       = $(NPM) ci --no-progress --loglevel=error $(if $(filter console,$(NPM_SCOPE)),--omit=dev,--include=dev)
+
+# Twice, in case the registry was away for a moment.
+$(NPM_PACKAGES): package.json package-lock.json
+	@echo '  NPM'
+	@$(NPM_CI) || $(NPM_CI)
+	@touch $@ node_modules/.installed-console
+
 DESCRIBE     := $(O)/tools/describe
-NODE_MODULES := tests/http/node_modules
 API_MADE      = $(BUILD)/api
 API_FILES     = openapi.yaml openapi-3.0.json problems
-REDOCLY       = REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true $(NODE_MODULES)/.bin/redocly
+REDOCLY       = REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true node_modules/.bin/redocly
 
 .PHONY: api lint-api
 
@@ -19,21 +28,61 @@ $(DESCRIBE): $(O)/tools/describe.o $(LIB)
 
 -include $(DESCRIBE).d
 
-# Twice: a registry that was away for a moment is no fault of ours. Both tries say what was wrong.
-NPM_CI = $(NPM) ci --no-progress --loglevel=error
-
-$(NODE_MODULES)/.package-lock.json: tests/http/package.json tests/http/package-lock.json tests/http/.npmrc
-	@echo '  NPM tests/http'
-	@cd tests/http && { $(NPM_CI) || $(NPM_CI); }
-	@touch $@
-
 ## make api             write api/openapi.yaml, its 3.0 copy and api/problems; fails if they were out of date
-api: $(DESCRIBE) $(NODE_MODULES)/.package-lock.json
+api: $(DESCRIBE) $(NPM_PACKAGES)
 	@rm -rf $(API_MADE) && mkdir -p $(API_MADE)
 	@$(DESCRIBE) >$(API_MADE)/tables.json
 	@$(NODE) api/generate.mjs $(API_MADE)/tables.json $(API_MADE) $(sort $(wildcard src/*/api.yaml src/*/*/api.yaml))
 	@api/update $(API_MADE) $(API_FILES)
 
-## make lint-api        check the description with redocly
-lint-api: $(NODE_MODULES)/.package-lock.json
+# lint-api: check the description with redocly
+lint-api: $(NPM_PACKAGES)
 	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml api/openapi-3.0.json
+
+# The front end's client: api/client made a package, and its tests: by itself, against the real daemon, and in a browser.
+# Types come from api/openapi.yaml.
+
+FRONTEND           = $(BUILD)/client
+FRONTEND_SRCS      = $(wildcard api/client/src/*.ts api/client/src/*/*.ts)
+FRONTEND_TESTS     = $(FRONTEND)/tests/client
+FRONTEND_TEST_SRCS = $(wildcard tests/client/*.ts tests/client/*/*.ts tests/http/support/*.ts) tests/http/locks/cluster.ts
+PACKAGE            = $(FRONTEND)/package
+
+.PHONY: client check-frontend
+
+# client: the front end's client as an npm package in build/client/package
+client: $(PACKAGE)/made
+
+$(FRONTEND)/types/api.d.ts: api/openapi.yaml $(NPM_PACKAGES)
+	@mkdir -p $(@D)
+	@echo '  GEN $@'
+	@node_modules/.bin/openapi-typescript api/openapi.yaml -o $@ >$@.log 2>&1 || { cat $@.log; exit 1; }
+
+$(FRONTEND)/tsconfig.json: mk/api.mk
+	@mkdir -p $(@D)
+	@printf '{"extends":"%s","compilerOptions":{"rootDir":"%s","rootDirs":["%s","%s"],"outDir":"package/dist"},"include":["%s"]}\n' \
+	    $(abspath api/client/tsconfig.json) $(abspath api/client/src) $(abspath api/client/src) \
+	    $(abspath $(FRONTEND)/types) '$(abspath api/client/src)/**/*.ts' >$@
+
+$(PACKAGE)/made: $(FRONTEND)/tsconfig.json $(FRONTEND)/types/api.d.ts api/client/tsconfig.json api/client/package.json \
+                 api/client/README.md VERSION $(FRONTEND_SRCS)
+	@echo '  TSC api/client'
+	@rm -rf $(PACKAGE) && mkdir -p $(PACKAGE)
+	@node_modules/.bin/tsc $(TSC_FLAGS) -p $(FRONTEND)/tsconfig.json
+	@cp $(FRONTEND)/types/api.d.ts $(PACKAGE)/dist/
+	@cp api/client/README.md LICENSE $(PACKAGE)/
+	@sed 's/"version": "0.0.0"/"version": "$(VERSION)"/' api/client/package.json >$(PACKAGE)/package.json
+	@touch $@
+
+$(FRONTEND)/tests/compiled: $(PACKAGE)/made $(FRONTEND_TEST_SRCS) $(NPM_PACKAGES)
+	@echo '  ESBUILD tests/client'
+	@rm -rf $(@D)/client $(@D)/http
+	@printf '{"type":"module","imports":{"#client":"./package/dist/node.js","#client/*":"./package/dist/*"}}\n' >$(FRONTEND)/package.json
+	@$(STRIP_TYPES) --outbase=tests --outdir=$(@D) $(FRONTEND_TEST_SRCS)
+	@touch $@
+
+check-client: $(FRONTEND)/tests/compiled
+
+# Only those.
+check-frontend: $(FRONTEND)/tests/compiled $(PROGRAMS)
+	@NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run $(FRONTEND_TESTS)

@@ -26,10 +26,10 @@ OVERLOAD_SECONDS ?= 2
 
 .PHONY: soak overload slow-clients check-load
 
-## make soak            a million commands: memory, descriptors and latency stay stable, nothing is lost; SOAK_COMMANDS=1000000
+# soak: a million commands: memory, descriptors and latency stay stable, nothing is lost; SOAK_COMMANDS=1000000
 soak: LOAD = --commands $(SOAK_COMMANDS)
-## make overload        load at ten times capacity
-## make slow-clients    measure the effect of slow clients on the others
+# overload: load at ten times capacity
+# slow-clients: measure the effect of slow clients on the others
 overload slow-clients: LOAD = --seconds $(OVERLOAD_SECONDS) --rounds $(BENCH_ROUNDS)
 
 soak overload slow-clients: $(BENCH) $(PROGRAMS)
@@ -38,7 +38,6 @@ soak overload slow-clients: $(BENCH) $(PROGRAMS)
 
 # The same for a moment. How long anything takes says nothing then; what is counted must be right.
 LOAD_CHECKS = soak overload slow-clients
-CHECK_FULL_STAGES += check-load@test
 
 check-load: $(BENCH) $(PROGRAMS)
 	@mkdir -p $(BUILD)/bench $(BUILD)/totals
@@ -54,7 +53,7 @@ PROFILE_COMMANDS ?= 100
 
 .PHONY: profile
 
-## make profile         instructions of one command, by valgrind: PROFILE_OF=save (save-all, complete, autosave, floor-save …)
+# profile: instructions of one command, by valgrind: PROFILE_OF=save (save-all, complete, autosave, floor-save …)
 profile: $(BENCH)
 	@mkdir -p $(BUILD)/bench
 	@valgrind --quiet --tool=callgrind --collect-atstart=no --toggle-collect=bench_profile_turn \
@@ -72,7 +71,6 @@ $(BENCH): $(BENCH_OBJS) $(O)/tests/support/mongo_address.o $(LIB)
 LOAD_SECONDS   ?= 10
 LOAD_QUESTIONS ?= 20 200 2000
 
-CHECK_FULL_STAGES += check-load-scripts
 .PHONY: load check-load-scripts
 
 $(BUILD)/load/k6:
@@ -81,6 +79,72 @@ $(BUILD)/load/k6:
 check-load-scripts: LOAD_SECONDS = 1
 check-load-scripts: LOAD_QUESTIONS = 20
 
-## make load            run the k6 and wrk scripts on a new project; LOAD_SECONDS=10 LOAD_QUESTIONS='20 200 2000'
+# load: run the k6 and wrk scripts on a new project; LOAD_SECONDS=10 LOAD_QUESTIONS='20 200 2000'
 check-load-scripts load: $(PROGRAMS) $(BUILD)/load/k6
 	@PATH="$(abspath $(O)):$(abspath $(BUILD))/load:$$PATH" tests/load/run-scripts $(BUILD)/load $(LOAD_SECONDS) $(LOAD_QUESTIONS)
+
+# Comparisons with PostgreSQL, a Node service and the previous release. tests/load/README.md has the method.
+
+PEERS         = $(BUILD)/peers
+PEERS_RELEASE = $(PEERS)/released/0.2.0/evidenced
+
+.PHONY: bench-peers peers-types
+
+peers-types: $(NPM_PACKAGES)
+	@echo '  TSC tests/load/peers'
+	@node_modules/.bin/tsc -p tests/load/peers --outDir $(PEERS)
+
+# Optimised like this build. Those in RELEASES_DIR are not.
+$(PEERS)/released/%/evidenced:
+	$(call build-release,$(CFLAGS),$(LDFLAGS))
+
+bench-peers: BENCH_SECONDS = 5
+bench-peers: BENCH_ROUNDS = 3
+
+# bench-peers: compare with PostgreSQL, Node and the previous release; BENCH_ONLY=peer-save-one BENCH_SECONDS=5 BENCH_ROUNDS=3
+bench-peers: peers-types $(BENCH) $(PROGRAMS) mongodb-tool $(PEERS_RELEASE)
+	@[ $(PROFILE) = release ] || { echo 'make bench-peers needs PROFILE=release' >&2; exit 1; }
+	@mkdir -p $(BUILD)/bench
+	@cd tests/load/peers && $(NODE) $(abspath $(PEERS)/bench.js $(BUILD)/bench $(O) $(PEERS_RELEASE)) \
+	    $(BENCH_SECONDS) $(BENCH_ROUNDS) '$(BENCH_ONLY)'
+
+RANKING_STUDIES ?= 100000
+
+.PHONY: bench-ranking bench-ranking-scale
+
+# bench-ranking: loss and stopping of priority screening on the searches in EVIDENCED_TEST_DATA; BENCH_ONLY=Kitchenham
+bench-ranking: RANKING_JOB = replay
+# bench-ranking-scale: its time and memory, against scikit-learn if installed; RANKING_STUDIES=100000 STORE=mongodb
+bench-ranking-scale: RANKING_JOB = scale $(RANKING_STUDIES)
+
+bench-ranking bench-ranking-scale: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
+	@mkdir -p $(BUILD)/bench
+	@EVIDENCED_BIN=$(abspath $(O)) BENCH_ONLY='$(BENCH_ONLY)' $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) \
+	    $(NODE) $(CLIENT)/ranking_bench.js $(BUILD)/bench/$(@:bench-%=%).json $(RANKING_JOB)
+
+SEARCH_STUDIES ?= 100000
+
+.PHONY: bench-search
+
+# bench-search: indexing time and search latency in milliseconds; SEARCH_STUDIES=100000 STORE=mongodb
+bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
+	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/search_bench.js $(SEARCH_STUDIES)
+
+.PHONY: bench-locks bench-form bench-screening
+
+# bench-locks: locks over HTTP beside Redis and etcd, then on three daemons; adds to the results of make bench
+bench-locks: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
+	@mkdir -p $(BUILD)/bench
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(CLIENT)/locks/bench.js $(BUILD)/bench/results.json $(BENCH_SECONDS) local
+	@EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) $(NODE) $(CLIENT)/locks/bench.js $(BUILD)/bench/results.json $(BENCH_SECONDS) cluster
+
+FORM_QUESTIONS  ?= 2000
+SCREENING_VOTES ?= 60
+
+# Milliseconds for a key press in a form of 20 questions, and in a large one.
+bench-form: SIZE = $(FORM_QUESTIONS)
+# Key press to next abstract in Chromium, without and with 100 ms of latency.
+bench-screening: SIZE = $(SCREENING_VOTES)
+bench-form bench-screening: bench-%: console $(PROGRAMS)
+	@$(ESBUILD) --platform=node --packages=external --outdir=$(BUILD)/$@ tests/console/$*_bench.ts
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(BUILD)/$@/$*_bench.js $(SIZE)

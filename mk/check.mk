@@ -1,11 +1,27 @@
-# The checks, in three tiers that each include the one before. A stage is `target` (test profile) or `target@profile`.
-# Other mk/*.mk files add theirs with CHECK_FAST_STAGES +=, CHECK_STAGES += or CHECK_FULL_STAGES +=.
-# Stages run concurrently, so each must declare its prerequisites and write to files of its own.
+# The checks. A stage is `target` (test profile) or `target@profile`. Stages run concurrently, so each must declare its
+# prerequisites and write to files of its own.
+
+FAST_STAGES    = arch-check dictionary-check check-unit
+CHECK_STAGES   = programs check-client check-console check-upgrade check-programs check-mongodb-store check-demo check-tutorial \
+                 check-sim check-sim-workflow check-sim-chain check-sim-store mutations-check \
+                 api lint-api console-types manual options-check dictionary-check check-links \
+                 arch-check format-check tools-check headers-check pure-check \
+                 lint-cppcheck lint-eslint lint-prettier lint-shellcheck lint-tidy \
+                 check-unit@asan check-commands@asan
+FULL_STAGES    = check-unit check-console-full check-metafor check-kappa check-replay check-load peers-types \
+                 check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
+                 check-sim-chain-embedded check-sim-chain-mongodb \
+                 check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
+RELEASE_STAGES = lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
+                 check-sim-more check-sim-workflow-more check-sim-chain-more check-mongodb-7 check-mongodb-bench \
+                 check-replay-mongodb check-load-scripts check-console-firefox check-deploy check-package \
+                 check-sim@asan check-mongodb-store@asan \
+                 programs@release pure-check@release check-unit@release check-background@release
 
 JOBS ?= $(shell nproc)
 
 # A killed test would leave libmongoc's counters in /dev/shm, and the next process with its number would print a warning.
-check check-fast check-full: export MONGOC_DISABLE_SHM = 1
+check check-fast check-full check-release: export MONGOC_DISABLE_SHM = 1
 
 # The tests of commands on one thread. Under the sanitizers they run on the simulated store, which is there at once; that
 # a command and RocksDB get on is seen by the programs' tests.
@@ -17,11 +33,6 @@ UNIT_TESTS  = $(if $(filter asan,$(PROFILE)),$(filter-out $(CALM_TESTS),$(TESTS)
 TSAN_TESTS = $(filter $(THREADED:%.c=$(O)/%) \
                       $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/runtime/%),$(TESTS))
 
-CHECK_FAST_STAGES += arch-check check-unit
-CHECK_STAGES      += check-programs format-check tools-check headers-check pure-check check-unit@asan check-commands@asan
-CHECK_FULL_STAGES += pure-check@release programs@release check-unit@release \
-                     check-programs@asan check-threads@tsan check-planted-race@tsan
-
 # tools/stages sets these. Each stage's recipes, and those of the prerequisites it builds, run under a timing shell.
 ifeq ($(MAKELEVEL),0)
 $(foreach stage,$(TIMED_STAGES),$(eval $(stage): SHELL = tools/timed-shell $(BUILD)/totals/$(stage)@$(PROFILE).ms))
@@ -31,39 +42,44 @@ endif
 
 run-stages = tools/stages -j $(JOBS) -t $(BUILD)/totals $(or $(STAGES),$1) -- $(MAKE_COMMAND) WERROR=-Werror $(MAKEOVERRIDES)
 RUN = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/totals/$@@$(PROFILE)
+RUN_NODE = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)
 
-.PHONY: check check-fast check-full check-unit check-commands check-threads check-programs check-planted-race format format-check \
+.PHONY: check check-fast check-full check-release check-unit check-commands check-threads check-programs check-planted-race format format-check \
         arch-check pure-check tools-check headers-check
 
 ## make check-fast      the unit, store and command tests
 check-fast:
-	@$(call run-stages,$(CHECK_FAST_STAGES))
+	@$(call run-stages,$(FAST_STAGES))
 
-## make check           also linters, every functional suite, ASan and UBSan: what CI runs. STAGES='lint check-unit@asan' runs only those
+## make check           what CI runs: linters and each suite once. STAGES='lint check-unit@asan' runs only those
 check:
-	@$(call run-stages,programs tests $(CHECK_FAST_STAGES) $(CHECK_STAGES))
+	@$(call run-stages,$(CHECK_STAGES))
 
-## make check-full      also the thread sanitizer, static analyzers, all suites on MongoDB, fuzzing, load and deployment files
+## make check-full      also the thread sanitizer, the suites on MongoDB, long browser stories, metafor, fuzzing and load
 check-full:
-	@$(call run-stages,programs tests $(CHECK_FAST_STAGES) $(CHECK_STAGES) $(CHECK_FULL_STAGES))
+	@$(call run-stages,$(CHECK_STAGES) $(FULL_STAGES))
 
-## make check-unit      the unit, store and command tests of one PROFILE
+## make check-release   also analyzers, mutations, older releases, MongoDB 7, Firefox, packages and deployment files
+check-release:
+	@$(call run-stages,$(CHECK_STAGES) $(FULL_STAGES) $(RELEASE_STAGES))
+
+# check-unit: the unit, store and command tests of one PROFILE
 check-unit: $(UNIT_TESTS) $(FAULTFS)
 	@$(RUN) $(UNIT_TESTS)
 
-## make check-commands  those of commands on one thread, on the simulated store
+# check-commands: those of commands on one thread, on the simulated store
 check-commands: $(CALM_TESTS)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(CALM_TESTS)
 
-## make check-threads   those of them that run threads (PROFILE=tsan)
+# check-threads: those of them that run threads (PROFILE=tsan)
 check-threads: $(TSAN_TESTS) $(FAULTFS)
 	@$(RUN) $(TSAN_TESTS)
 
-## make check-programs  the tests that start evidenced itself
+# check-programs: the tests that start evidenced itself
 check-programs: $(PROGRAM_TESTS) $(PROGRAMS) $(FAULTFS)
 	@$(RUN) $(PROGRAM_TESTS)
 
-## make check-planted-race   does the thread sanitizer see a race that is there? (PROFILE=tsan)
+# check-planted-race: does the thread sanitizer see a race that is there? (PROFILE=tsan)
 check-planted-race: $(PLANTED_RACE)
 	@tools/expect-race $(PLANTED_RACE)
 
@@ -85,7 +101,7 @@ format-check:
 	    mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE); \
 	else printf '%s\n' $(FORMATTED) | xargs -P $(JOBS) -n 16 $(CLANG_FORMAT) --dry-run -Werror; fi
 
-## make arch-check      do all includes go down the rows of the architecture?
+# arch-check: do all includes go down the rows of the architecture?
 arch-check:
 	@tools/arch-check
 
@@ -93,7 +109,7 @@ arch-check:
 PURE    = $(filter $(O)/src/domain/% $(O)/src/formats/%,$(LIB_OBJS))
 FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer clock sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
 
-## make pure-check      do the compiled rules import no I/O, clock or allocator?
+# pure-check: do the compiled rules import no I/O, clock or allocator?
 pure-check: $(PURE) $(FRIENDS)
 	@tools/pure-check $(PURE) -- $(FRIENDS)
 
@@ -104,7 +120,7 @@ tools-check:
 	@tests/support/run-test
 	@tests/http/run-test
 
-## make headers-check   does every header compile alone, and twice?
+# headers-check: does every header compile alone, and twice?
 headers-check:
 	@printf '%s\n' $(sort $(HEADERS) $(wildcard src/*/*.h src/*/*/*.h)) | xargs -P $(JOBS) -n 1 \
 	    tools/header-check $(CC) $(filter-out evidenced/base/banned.h,$(CPPFLAGS:-include=)) $(LIBRARY_CFLAGS)

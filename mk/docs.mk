@@ -1,14 +1,12 @@
 # Documents made from the sources, and the proof that they are up to date.
 DICTIONARY_SOURCES = $(shell sed -n 's|^.include "\(.*\)"|src/\1|p' src/records/dictionary.def) src/records/names.def src/records/indexes.def
-CHECK_FAST_STAGES += dictionary-check
-CHECK_STAGES      += check-links
 
 .PHONY: docs dictionary dictionary-check check-links
 
 ## make docs            write the documents that are made from the sources
 docs: dictionary options
 
-## make dictionary      write docs/dev/data-dictionary.md from the record declarations
+# dictionary: write docs/dev/data-dictionary.md from the record declarations
 dictionary:
 	@tools/dictionary $(DICTIONARY_SOURCES) > docs/dev/data-dictionary.md
 
@@ -16,8 +14,81 @@ dictionary-check:
 	@tools/dictionary $(DICTIONARY_SOURCES) | cmp -s - docs/dev/data-dictionary.md || \
 	    { echo 'docs/dev/data-dictionary.md is out of date: run make dictionary'; exit 1; }
 
-## make check-links     do the links between Markdown files resolve, here and as installed?
+# check-links: do the links between Markdown files resolve, here and as installed?
 check-links:
 	@rm -rf $(BUILD)/installed-docs
 	@$(MAKE) -s install-docs DOCDIR=$(BUILD)/installed-docs
 	@INSTALLED_DOCS=$(BUILD)/installed-docs $(NODE) --test tests/docs/links.test.mjs
+
+# What is read beside the programs, made from their own tables: manual pages, completion, docs/operating/options.md.
+MANUAL  := $(O)/tools/manual
+MANUALS  = $(O)/man/evidenced.1 $(O)/man/evidencectl.1 $(O)/man/evidencectl.bash
+
+.PHONY: manual options options-check
+
+# manual: the manual pages and the bash completion, in build/<profile>/man
+manual: $(MANUALS)
+
+$(MANUAL): $(O)/tools/manual.o $(CTL) $(LIB)
+	@echo '  LD $(PROFILE) $(@F)'
+	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(CTL) $(LIB) $(CTL_LIBS)
+
+$(MANUALS): $(O)/man/%: $(MANUAL)
+	@mkdir -p $(@D)
+	@$(MANUAL) $* >$@
+
+# options: write docs/operating/options.md from the tables of options and metrics
+options: $(MANUAL)
+	@$(MANUAL) options.md >docs/operating/options.md
+
+options-check: $(MANUAL)
+	@$(MANUAL) options.md | cmp -s - docs/operating/options.md || { echo 'docs/operating/options.md is out of date: run make options'; exit 1; }
+
+-include $(MANUAL).d
+
+# Pages that are run: every command in docs/api/tutorial.md as it stands, and every refusal docs/api/drafts.md lists, each against
+# a daemon of its own. Needs Node 18.
+
+.PHONY: check-tutorial tutorial
+
+# check-tutorial: does every command in docs/api/tutorial.md print what it shows, is docs/api/drafts.md true?
+check-tutorial: $(PROGRAMS)
+	@$(DEMO_NODE)
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) --test tests/tutorial/page.test.mjs tests/tutorial/drafts.test.mjs
+	@$(NODE) tests/tutorial/run.mjs docs/api/tutorial.md $(O) $(BUILD)/totals/$@@$(PROFILE)
+
+# tutorial: write what the commands print now into docs/api/tutorial.md, to be read before it is committed
+tutorial: $(PROGRAMS)
+	@$(DEMO_NODE)
+	@$(NODE) tests/tutorial/run.mjs --write docs/api/tutorial.md $(O)
+
+# What people meet first. The demo needs Node 18 and nothing from npm; its programs are in examples/demo.
+
+PORT ?=
+
+DEMO_NODE = command -v $(NODE) >/dev/null || \
+    { echo "$(NODE) is missing, version 18 or later. Run: sh deploy/bootstrap" >&2; exit 1; }
+
+DEMO_FLAGS = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j $(JOBS)) PROFILE=test WERROR=
+
+.PHONY: demo demo-play run check-demo
+
+## make demo            three reviewers, broken connections, a daemon that is killed, and a recount; VERBOSE=1 shows each step
+demo:
+	@$(DEMO_NODE)
+	@echo 'Building evidenced. The first build takes a few minutes.'
+	@$(MAKE) $(DEMO_FLAGS) programs $(if $(VERBOSE),,>/dev/null)
+	@$(MAKE) $(DEMO_FLAGS) demo-play
+
+# It takes a test build, whose daemon can be told to kill itself at a named place.
+demo-play: $(PROGRAMS)
+	@$(NODE) examples/demo/demo.mjs $(O) $(BUILD)/demo
+
+## make run             serve a project to try things out with, in the foreground; PORT=8080 unless that is taken
+run: $(PROGRAMS) console-if-possible
+	@PATH="$(abspath $(O)):$$PATH" exec bin/evidenced-local $(BUILD)/run $(PORT)
+
+# check-demo: does the demo hold, and would its recount notice if something were lost or doubled?
+check-demo: demo-play
+	@$(DEMO_NODE)
+	@$(NODE) --test examples/demo/recount.test.mjs

@@ -1,14 +1,11 @@
 # Linters, at zero findings. They check every source file that tools/lint/exempt does not list.
 
-CHECK_STAGES      += lint-cppcheck lint-eslint lint-prettier lint-shellcheck lint-tidy
-CHECK_FULL_STAGES += lint-clang-analyzer lint-analyzer
-
 .PHONY: lint lint-tidy lint-cppcheck lint-eslint lint-prettier lint-shellcheck format-web analyze lint-clang-analyzer lint-analyzer
 
-## make lint            clang-tidy, cppcheck, eslint, Prettier and shellcheck
+# lint: clang-tidy, cppcheck, eslint, Prettier and shellcheck
 lint: lint-tidy lint-cppcheck lint-eslint lint-prettier lint-shellcheck
 
-## make analyze         the path-sensitive analyzers of clang and gcc (slow)
+# analyze: the path-sensitive analyzers of clang and gcc (slow)
 analyze: lint-clang-analyzer lint-analyzer
 
 # The linters see the test build: it is the shipped code plus the crash points.
@@ -57,24 +54,19 @@ lint-cppcheck:
 	    $(patsubst %,'--suppress=*:%',$(filter %.h,$(strip $(LINT_EXEMPT)))) --include=tools/lint/check-macros.h \
 	    -D_GNU_SOURCE -DEVD_TEST=1 -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc $(LINT_SRCS)
 
-tools/lint/node_modules/.package-lock.json: tools/lint/package.json tools/lint/package-lock.json
-	@echo '  NPM tools/lint'
-	@cd tools/lint && { $(NPM_CI) || $(NPM_CI); }
-	@touch $@
-
-lint-eslint: tools/lint/node_modules/.package-lock.json
+lint-eslint: $(NPM_PACKAGES)
 	@echo '  ESLINT'
-	@tools/lint/node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
+	@node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
 
-PRETTIER = tools/lint/node_modules/.bin/prettier --log-level warn
+PRETTIER = node_modules/.bin/prettier --log-level warn
 
-lint-prettier: tools/lint/node_modules/.package-lock.json
+lint-prettier: $(NPM_PACKAGES)
 	@echo '  PRETTIER'
 	@$(PRETTIER) --check web || { echo 'run: make format-web' >&2; exit 1; }
 
-## make format-web      format web/ in place; part of make format
+# format-web: format web/ in place; part of make format
 format: format-web
-format-web: tools/lint/node_modules/.package-lock.json
+format-web: $(NPM_PACKAGES)
 	@$(PRETTIER) --write web
 
 # A script is a file whose first line names a shell.

@@ -14,10 +14,6 @@ MONGODB_SUITES      := $(filter $(O)/tests/command/% $(O)/tests/unit/runtime/%,$
 # per core: more would slow a large read past its deadline.
 MONGODB_JOBS ?= 6
 
-CHECK_STAGES      += check-mongodb-store@test
-CHECK_FULL_STAGES += check-mongodb@test check-mongodb-cluster@test check-mongodb-store@asan check-mongodb-bench@test \
-                     check-mongodb-7@test
-
 .PHONY: mongodb-tool check-mongodb-7 check-mongodb-store check-mongodb check-mongodb-cluster check-mongodb-bench
 
 mongodb-tool: $(MONGODB)
@@ -34,22 +30,22 @@ $(MONGODB_FAILURE_TESTS): %: %.o $(MONGODB_FAILURE_OBJS) $(SUPPORT_OBJS) $(LIB)
 
 RUN_NODE_ON_MONGODB = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)-client
 
-## make check-mongodb-store     store conformance and failure tests on MongoDB (PROFILE=test)
+# check-mongodb-store: store conformance and failure tests on MongoDB (PROFILE=test)
 check-mongodb-store: $(MONGODB_FAILURE_TESTS) $(MONGODB_STORE_TESTS) $(PROGRAMS) $(MONGODB)
 	@$(ON_MONGODB) env $(RUN) -j $(MONGODB_JOBS) $(MONGODB_FAILURE_TESTS) $(MONGODB_STORE_TESTS)
 
 MONGODB_7_TESTS := $(addprefix $(O)/tests/,mongodb/test_commands mongodb/test_batching command/test_budget) $(MONGODB_STORE_TESTS)
 
-## make check-mongodb-7 store conformance and server errors on MongoDB 7.0, which has no bulkWrite (PROFILE=test)
+# check-mongodb-7: store conformance and server errors on MongoDB 7.0, which has no bulkWrite (PROFILE=test)
 check-mongodb-7: $(MONGODB_7_TESTS) $(MONGODB)
 	@MONGODB_URI= MONGODB_VERSION=7.0 $(ON_MONGODB) env $(RUN) -j $(MONGODB_JOBS) $(MONGODB_7_TESTS)
 
-## make check-mongodb   the command, HTTP and client suites on MongoDB; MONGODB_URI selects your server (PROFILE=test)
+# check-mongodb: the command, HTTP and client suites on MongoDB; MONGODB_URI selects your server (PROFILE=test)
 check-mongodb: $(MONGODB_SUITES) $(PROGRAMS) $(MONGODB) $(CLIENT)/compiled $(FRONTEND)/tests/compiled
 	@$(ON_MONGODB) env $(RUN) $(MONGODB_SUITES)
 	@$(RUN_NODE_ON_MONGODB) $(CLIENT) $(FRONTEND_TESTS)
 
-## make check-mongodb-cluster   failover on a three-member replica set, and two mongos routers (PROFILE=test)
+# check-mongodb-cluster: failover on a three-member replica set, and two mongos routers (PROFILE=test)
 check-mongodb-cluster: $(PROGRAMS) $(MONGODB) $(CLIENT)/compiled
 	@$(RUN_NODE_ON_MONGODB) $(CLIENT)/cluster
 
@@ -57,8 +53,6 @@ $(BUILD)/tools/mongorestore:
 	@tools/fetch-conda-program mongorestore mongo-tools $(abspath $(@D))
 
 check-mongodb-cluster: $(BUILD)/tools/mongorestore
-# The drain commits 40,000 transactions, and other stages share the cores.
-check-mongodb-cluster: export EVIDENCED_FILE_TIMEOUT = 3600
 check-mongodb-cluster: export PATH := $(PATH):$(abspath $(BUILD))/tools/mongorestore-env/bin
 
 # Checks that the benchmark completes with many clients, not how fast it is.
@@ -66,3 +60,10 @@ check-mongodb-bench: $(BENCH) $(PROGRAMS) $(MONGODB)
 	@mkdir -p $(BUILD)/$@
 	@$(ON_MONGODB) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/$@ --out $(BUILD)/$@/results.json \
 	    --seconds 1 --rounds 1 --only save-many
+
+.PHONY: check-locks-cluster
+
+# check-locks-cluster: three daemons on MongoDB through kills, a pause and a partition (PROFILE=test)
+check-locks-cluster: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
+	@mkdir -p $(BUILD)/totals && echo '0 0 1' >$(BUILD)/totals/$@@$(PROFILE)
+	@NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(CLIENT)/locks

@@ -7,24 +7,18 @@ SIM      := $(O)/tests/sim/sim
 SEED         ?= 1
 SCHEDULES    ?= 2000
 STEPS        ?= 1500
-# A canary must be caught within so many seeds.
-CANARY_SEEDS ?= 3000
 
 # The store's conformance suite on the store the simulator runs on: it keeps the same promises.
 SIM_STORE_TESTS = $(filter $(addprefix $(O)/tests/store/test_,port writes isolation indexes),$(TESTS))
 
-CHECK_STAGES      += check-sim check-sim-store
-CHECK_FULL_STAGES += check-sim-more check-sim-canaries check-sim@asan
-
 # Only test builds have what it needs.
 SIM_PROFILE = $(if $(filter file,$(origin PROFILE)),test,$(PROFILE))
-SIM_RUNS    = sim sim-long sim-canaries
+SIM_RUNS    = sim sim-long
 
-.PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim check-sim-more check-sim-canaries check-sim-store
+.PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim check-sim-more check-sim-store
 
-## make sim             simulated schedules: SEED=1 SCHEDULES=2000 STEPS=1500
-## make sim-long        100,000 of them
-## make sim-canaries    is every deliberate bug caught, and how soon?
+# sim: simulated schedules: SEED=1 SCHEDULES=2000 STEPS=1500
+# sim-long: 100,000 of them
 $(SIM_RUNS):
 	@$(MAKE) --no-print-directory PROFILE=$(SIM_PROFILE) run-$@
 
@@ -34,10 +28,7 @@ run-sim: $(SIM)
 run-sim-long: $(SIM)
 	@$(SIM) --seed $(SEED) --schedules 100000 --steps $(STEPS) --jobs $(JOBS)
 
-run-sim-canaries: $(SIM)
-	@$(SIM) --canaries --seed $(SEED) --schedules $(CANARY_SEEDS) --steps $(STEPS) --jobs $(JOBS)
-
-# `make check` runs the first SHORT_SCHEDULES seeds and `make check-full` the rest.
+# `make check` runs the first SHORT_SCHEDULES seeds and `make check-release` the rest.
 SHORT_SCHEDULES = 300
 
 check-sim-more: $(SIM)
@@ -49,16 +40,7 @@ check-sim: $(SIM)
 	@first=$$($(SIM) --schedules 50 --steps $(STEPS) --twice) && second=$$($(SIM) --schedules 50 --steps $(STEPS)) && \
 	    [ "$$first" = "$$second" ] || { printf '%s\n' "the same seeds run another way:" "$$first" "$$second"; exit 1; }
 
-check-sim-canaries: $(SIM)
-	@mkdir -p $(BUILD)/totals $(O)/log
-	@status=0; $(SIM) --canaries --schedules $(CANARY_SEEDS) --steps $(STEPS) --jobs $(JOBS) >$(O)/log/canaries.log || \
-	    status=$$?; cat $(O)/log/canaries.log; \
-	    awk '/^[0-9]+ passed, [0-9]+ failed/ { print $$1, $$3, 0 }' $(O)/log/canaries.log >$(BUILD)/totals/$@@$(PROFILE); \
-	    exit $$status
-
-CHECK_STAGES      += check-sim-workflow
-CHECK_FULL_STAGES += check-sim-workflow-more check-sim-mutations
-.PHONY: check-sim-workflow check-sim-workflow-more check-sim-mutations
+.PHONY: check-sim-workflow check-sim-workflow-more
 
 check-sim-workflow: $(SIM)
 	@$(SIM) --workflow --schedules 60 --steps 600 --jobs $(JOBS)
@@ -69,8 +51,6 @@ check-sim-workflow-more: $(SIM)
 CHAIN_OBJS := $(patsubst %.c,$(O)/%.o,$(sort $(wildcard tests/sim/chain/*.c)))
 CHAIN      := $(O)/tests/sim/chain/chain
 
-CHECK_STAGES      += check-sim-chain
-CHECK_FULL_STAGES += check-sim-chain-more check-sim-chain-embedded check-sim-chain-mongodb@test
 .PHONY: check-sim-chain check-sim-chain-more check-sim-chain-embedded check-sim-chain-mongodb
 
 # All seeds are one test.
@@ -88,11 +68,33 @@ check-sim-chain-embedded: $(CHAIN)
 check-sim-chain-mongodb: $(CHAIN) mongodb-tool
 	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(LONG_CHAIN)
 
-check-sim-mutations: $(SIM) $(CHAIN)
-	@COMPILE='$(CC) -D_GNU_SOURCE -Iinclude -Isrc -include evidenced/base/banned.h' LINK='$(CC) $(ALL_LDFLAGS)' \
-	    LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS)) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)' \
-	    SOURCES=src MUTATIONS=tests/sim/mutations ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' \
-	    EVIDENCED_TEST_STORE=simulated tests/unit/locks/mutate $(O)/sim-mutations $(O)/tests/sim/chain/main $(O)/tests/sim/main
+MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow locks)
+LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
+MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
+                LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
+                LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS)) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)' \
+                tests/support/mutate tests/sim/mutations/$(@:mutate-%=%) $(O)/$@
+
+.PHONY: check-mutations mutations-check $(MUTATION_SETS)
+
+check-mutations: $(MUTATION_SETS)
+$(MUTATION_SETS): $(SIM) $(CHAIN)
+
+mutate-sessions:
+	@ARGUMENTS='--no-conformance --first-failure --schedules 3000' $(MUTATE) $(O)/tests/sim/main
+
+mutate-conformance:
+	@ARGUMENTS='--first-failure --schedules 3000' CAUGHT='^conformance: ' $(MUTATE) $(O)/tests/sim/main
+
+mutate-workflow:
+	@ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' $(MUTATE) $(O)/tests/sim/chain/main $(O)/tests/sim/main
+
+mutate-locks: $(LOCK_TESTS)
+	@$(MUTATE) $(LOCK_TESTS)
+
+# Tells at once when an edit has outdated a mutation.
+mutations-check:
+	@for set in tests/sim/mutations/*; do tests/support/mutate $$set || exit; done
 
 check-sim-store: $(SIM_STORE_TESTS)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(SIM_STORE_TESTS)
@@ -104,3 +106,32 @@ $(SIM) $(CHAIN):
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
 
 -include $(SIM_OBJS:.o=.d) $(CHAIN_OBJS:.o=.d)
+
+# Coverage-guided fuzzers: libFuzzer with ASan and UBSan. What a run finds beyond the corpus stays in the build folder.
+FUZZ_SECONDS ?= 20
+FUZZERS      := $(patsubst tests/fuzz/%.c,%,$(sort $(wildcard tests/fuzz/fuzz_*.c)))
+FUZZ_BINS     = $(FUZZERS:%=$(O)/tests/fuzz/%)
+
+.PHONY: fuzz check-fuzz $(FUZZERS:%=run-%)
+
+# fuzz: run every fuzzer for FUZZ_SECONDS (20) on its corpus
+fuzz:
+	@$(MAKE) --no-print-directory PROFILE=fuzz check-fuzz
+
+# Two at a time, which is what two cores bear.
+check-fuzz: $(FUZZ_BINS)
+	@printf '%s\n' $(FUZZERS) | xargs -P 2 -I{} $(MAKE) --no-print-directory PROFILE=fuzz run-{}
+
+$(FUZZERS:%=run-%): run-%: $(O)/tests/fuzz/%
+	@mkdir -p $(O)/found/$*
+	@echo "  FUZZ $* $(FUZZ_SECONDS) s"
+	@$(O)/tests/fuzz/$* -max_total_time=$(FUZZ_SECONDS) -timeout=10 -rss_limit_mb=2048 -print_final_stats=1 \
+	    -artifact_prefix=$(O)/found/ $(if $(wildcard tests/fuzz/$*.dict),-dict=tests/fuzz/$*.dict) \
+	    $(O)/found/$* tests/fuzz/corpus/$* > $(O)/found/$*.log 2>&1 || { tail -n 40 $(O)/found/$*.log; exit 1; }
+	@sed -n 's/^stat::number_of_executed_units: */    executions: /p' $(O)/found/$*.log
+
+$(O)/tests/fuzz/fuzz_%: $(O)/tests/fuzz/fuzz_%.o $(LIB)
+	@echo '  LD $(PROFILE) $(@F)'
+	@$(CC) $(ALL_LDFLAGS) -fsanitize=fuzzer -o $@ $< $(LIB) $(ALL_LIBS)
+
+-include $(FUZZ_BINS:=.d)

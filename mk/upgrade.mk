@@ -2,17 +2,16 @@
 # RELEASES_DIR=DIRECTORY uses existing builds, as DIRECTORY/VERSION/evidenced. UPGRADE_FROM=VERSION chooses releases.
 
 # tests/http/support/upgrade.ts lists the same versions.
-RELEASES     = 0.1.0 0.2.0
+OLDER        = 0.1.0 0.2.0
+NEWEST       = 0.3.0
 COMMIT_0.1.0 = cc44b13
 COMMIT_0.2.0 = dd30511
+COMMIT_0.3.0 = e72987c2
 
 RELEASES_DIR ?= $(BUILD)/released
-UPGRADE_FROM ?= $(RELEASES)
+UPGRADE_FROM ?= $(NEWEST)
 
-CHECK_STAGES      += check-upgrade check-upgrade-mongodb
-CHECK_FULL_STAGES += check-mixed-fleet check-sim-chain-upgrade@test
-
-.PHONY: check-upgrade check-upgrade-mongodb check-mixed-fleet check-sim-chain-upgrade
+.PHONY: check-older-releases check-upgrade check-upgrade-mongodb check-mixed-fleet check-sim-chain-upgrade
 
 # $(call build-release,CFLAGS,LDFLAGS) builds release $*. The tests of a release that cannot be built count as skipped.
 define build-release
@@ -32,29 +31,35 @@ endef
 $(RELEASES_DIR)/%/evidenced:
 	$(call build-release,-O0,$(LDFLAGS_test))
 
-# $(call upgrade-tests,FOLDER,WRAPPER). The stage counts as skipped unless the tests run and replace its totals.
+# $(call upgrade-tests,FOLDER,WRAPPER,SUFFIX OF THE TOTALS). The stage counts as skipped unless the tests run and replace its totals.
 define upgrade-tests
-@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)
+@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)$3
 @if $(foreach release,$(UPGRADE_FROM),[ -x $(RELEASES_DIR)/$(release)/evidenced ] ||) false; then \
     NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) RELEASES_DIR=$(abspath $(RELEASES_DIR)) UPGRADE_FROM='$(UPGRADE_FROM)' \
-        $2 tests/http/run -t $(BUILD)/totals/$@@$(PROFILE) $(CLIENT)/$1; \
+        $2 tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)$3 $(CLIENT)/$1; \
 fi
 endef
 
 check-upgrade check-upgrade-mongodb check-mixed-fleet: $(UPGRADE_FROM:%=$(RELEASES_DIR)/%/evidenced) $(CLIENT)/compiled $(PROGRAMS)
 
-## make check-upgrade   continue with data written by each release; also check-upgrade-mongodb (PROFILE=test)
+# check-upgrade: continue with data written by the newest release; also check-upgrade-mongodb (PROFILE=test)
 check-upgrade:
 	$(call upgrade-tests,upgrade)
 
 check-upgrade-mongodb: mongodb-tool
 	$(call upgrade-tests,upgrade,$(ON_MONGODB))
 
-## make check-mixed-fleet   run beside each release on one MongoDB (PROFILE=test)
+# check-mixed-fleet: run beside the newest release on one MongoDB (PROFILE=test)
 check-mixed-fleet: mongodb-tool
 	$(call upgrade-tests,upgrade/fleet,$(ON_MONGODB))
 
-## make check-sim-chain-upgrade   the chain simulator, with its first steps taken by release 0.2.0 (PROFILE=test)
+check-older-releases: UPGRADE_FROM = $(OLDER)
+check-older-releases: $(OLDER:%=$(RELEASES_DIR)/%/evidenced) $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
+	$(call upgrade-tests,upgrade)
+	$(call upgrade-tests,upgrade,$(ON_MONGODB),-mongodb)
+	$(call upgrade-tests,upgrade/fleet,$(ON_MONGODB),-fleet)
+
+# check-sim-chain-upgrade: the chain simulator, with its first steps taken by release 0.2.0 (PROFILE=test)
 check-sim-chain-upgrade: $(RELEASES_DIR)/0.2.0/evidenced $(CHAIN)
 	@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)
 	@if [ -x $< ]; then CHAIN_RELEASE=$(abspath $(<D)) $(LONG_CHAIN); fi

@@ -18,7 +18,7 @@ const script = (service: string) => (yaml('deploy/compose.yaml').services[servic
 test('the compose files follow the specification', () => {
   const ajv = new Ajv.default({ strict: false, allErrors: true });
   formats.default(ajv);
-  const specification = JSON.parse(text('tests/deploy/node_modules/dclint/schemas/compose.schema.json'),
+  const specification = JSON.parse(text('node_modules/dclint/schemas/compose.schema.json'),
     (name, value) => name === 'id' && typeof value === 'string' ? undefined : value); // an older draft's names of schemas
   const follows = ajv.compile(specification);
   for (const file of files) assert.deepEqual([follows(yaml(file)), follows.errors], [true, null], file);

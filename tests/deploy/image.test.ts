@@ -30,7 +30,7 @@ test('what is copied is enough to build from, and let in by .dockerignore', () =
   const letIn = text('.dockerignore').split('\n').filter(line => line.startsWith('!')).map(line => line.slice(1));
   const copied = all(build!, 'COPY').flatMap(words => words.split(' ').slice(0, -1));
   assert.deepEqual(copied.sort(), letIn.sort());
-  for (const path of copied) cpSync(path, join(fresh, 'source', path), { recursive: true, filter: from => !/^web\/dist$|\/node_modules$/.test(from) });
+  for (const path of copied) cpSync(path, join(fresh, 'source', path), { recursive: true, filter: from => !/^web\/dist$/.test(from) });
   assert.match(output('make', ['-C', join(fresh, 'source'), '-n']), /LD release evidencectl/);
   assert.match(output('make', ['-C', join(fresh, 'source'), '-n', 'console']), /--outdir=web\/dist /);
 });

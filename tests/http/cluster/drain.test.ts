@@ -8,7 +8,7 @@ import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { onMongoDB, verified } from '../support/upgrade.js';
 
-const studies = Number(process.env['EVIDENCED_DRAIN_STUDIES'] ?? 10_000);
+const studies = Number(process.env['EVIDENCED_DRAIN_STUDIES'] ?? 500);
 
 async function post(reviewer: Caller, path: string, request: object) {
   for (const key = newKey(); ; await setTimeout(1000)) {

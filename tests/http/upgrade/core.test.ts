@@ -69,7 +69,7 @@ if (!onMongoDB) {
     await assert.rejects(daemon.restart(), /written by a newer version/);
   });
 
-  testUpgrade('the store of a killed release is recovered', { from: ['0.2.0'] }, async ({ daemon }) => {
+  testUpgrade('the store of a killed release is recovered', { from: ['0.2.0', '0.3.0'] }, async ({ daemon }) => {
     const review = await Review.ready(daemon, 200);
     await daemon.kill();
     daemon.released = null;

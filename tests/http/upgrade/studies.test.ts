@@ -5,7 +5,7 @@ import { read } from '../support/merging.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-testUpgrade('older studies are filtered, tagged and found by their abstracts', { from: ['0.2.0'] }, async ({ daemon }) => {
+testUpgrade('older studies are filtered, tagged and found by their abstracts', { from: ['0.2.0', '0.3.0'] }, async ({ daemon }) => {
   const chain = await Chain.ready(daemon, 1), { review, fullText } = chain;
   const study = (await review.addStudies([{ title: 'Zinc', abstract: 'A trial in toddlers.' }])).rows[0]!.studyId!;
   await chain.include(study);

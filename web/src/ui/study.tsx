@@ -1,6 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
-import { Highlighted, type Matcher } from '../screening/highlighted';
+import { Highlighted, type Matcher } from './highlighted';
 import { titleOf } from './format';
 
 type Study = Schemas['StudyRow'];

@@ -1,7 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { DownloadFile } from '../full-texts/download-file';
-import type { Matcher } from '../screening/highlighted';
+import type { Matcher } from '../ui/highlighted';
 import { Loaded, Note } from '../ui/layout';
 import { NoFullText } from './no-full-text';
 import { onShowPassage, type Passage } from './passage';

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useProject } from '../context';
 import { readFile } from '../full-texts/transfer';
-import type { Matcher } from '../screening/highlighted';
+import type { Matcher } from '../ui/highlighted';
 import { useLoad, useRedraw } from '../ui/hooks';
 import { Loaded, Note } from '../ui/layout';
 import { loadPdfBundle } from './load';

@@ -8,7 +8,7 @@ import {
   PDFViewer,
   type PDFPageView,
 } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs';
-import type { Matcher } from '../screening/highlighted';
+import type { Matcher } from '../ui/highlighted';
 import { PageText } from './page-text';
 import type { Passage, Rectangle } from './passage';
 import { rotated } from './rectangles';

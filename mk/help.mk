@@ -1,4 +1,0 @@
-.PHONY: help
-
-help:
-	@sed -n 's/^## //p' Makefile mk/*.mk

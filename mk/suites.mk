@@ -1,0 +1,65 @@
+# The contract tests: a client generated from api/openapi.yaml calls the real daemon, and the description is the judge
+# of every answer.
+
+CLIENT      = $(BUILD)/http
+CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts)
+
+.PHONY: check-client
+
+# Tests are not type-checked, so it is enough to strip their types.
+STRIP_TYPES = node_modules/.bin/esbuild --format=esm --target=es2022 --sourcemap --log-level=warning
+
+$(CLIENT)/compiled: $(CLIENT_SRCS) $(NPM_PACKAGES)
+	@echo '  ESBUILD tests/http'
+	@mkdir -p $(@D) && rm -rf $(@D)/upgrade $(@D)/*.js $(@D)/support/*.js
+	@$(STRIP_TYPES) --outbase=tests/http --outdir=$(@D) $(CLIENT_SRCS)
+	@touch $@
+
+$(BUILD)/tools/nginx:
+	@tools/fetch-debian-program nginx /usr/sbin/nginx $(@D)
+
+check-client check-frontend check-mongodb: $(BUILD)/tools/nginx
+check-client check-frontend check-mongodb: export PATH := $(PATH):$(abspath $(BUILD))/tools
+
+# check-client: the API by a generated client, and the front end's client, against the real daemon (PROFILE=test)
+check-client: $(CLIENT)/compiled $(PROGRAMS)
+	@$(RUN_NODE) $(CLIENT) $(FRONTEND_TESTS)
+
+# The replay of a larger published review. The smaller one runs with the other HTTP tests.
+
+.PHONY: check-replay check-replay-mongodb
+
+REPLAY = env EVIDENCED_REPLAY=large EVIDENCED_BIN=$(abspath $(O)) EVIDENCED_OPENAPI=api/openapi.yaml EVIDENCED_SEEN=/dev/null \
+         $(NODE) --no-warnings $(CLIENT)/replay.test.js
+
+# check-replay: screen the 4,544 studies of a published review; also check-replay-mongodb (PROFILE=test)
+check-replay check-replay-mongodb: $(CLIENT)/compiled $(PROGRAMS)
+	@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)
+	@$(if $(filter %-mongodb,$@),$(ON_MONGODB)) $(REPLAY) >$(CLIENT)/$@.log 2>&1 || { cat $(CLIENT)/$@.log; exit 1; }
+	@if grep -q ' pass 1$$' $(CLIENT)/$@.log; then echo 1 0 0 >$(BUILD)/totals/$@@$(PROFILE); else cat $(CLIENT)/$@.log; fi
+
+check-replay-mongodb: mongodb-tool
+
+.PHONY: check-kappa
+
+# check-kappa: compare the agreement statistics with statsmodels (PROFILE=test)
+check-kappa: $(CLIENT)/compiled $(PROGRAMS)
+	@$(RUN_NODE) $(CLIENT)/statistics
+
+# The exports for analysis, in the real R and metafor. The tests are bundled because they use the console's templates.
+
+ANALYSIS = $(BUILD)/analysis
+
+.PHONY: check-metafor
+
+# check-metafor: pool published data sets from effects.csv with metafor (PROFILE=test)
+check-metafor: $(PROGRAMS) $(NPM_PACKAGES)
+	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(ANALYSIS) $(wildcard tests/analysis/*.test.ts)
+	@$(RUN_NODE) $(ANALYSIS)
+
+# Reviewers beside background work at full size: forms of up to 2,000 questions, and a sweep of 10,000 sessions.
+
+.PHONY: check-background
+
+check-background: $(O)/tests/command/test_background
+	@EVIDENCED_TEST_LARGE=1 EVIDENCED_TEST_TIMEOUT=300 $(RUN) $<
