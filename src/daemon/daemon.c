@@ -276,9 +276,9 @@ static void close_all(struct evd_daemon *daemon) {
     evd_daemon_close_locks(daemon);
     evd_spool_close(daemon->spool);
     evd_daemon_close_checker(daemon);
-    evd_daemon_close_ranker(daemon);
     evd_mailer_close(daemon->mailer);
     evd_driver_finish(daemon->driver);
+    evd_daemon_close_ranker(daemon);
     evd_daemon_leave(daemon); /* the last look may still show that somebody left operations to this one */
     evd_driver_close(daemon->driver);
     evd_runtime_close(daemon->runtime);
@@ -324,7 +324,6 @@ int evd_daemon_run(const struct evd_config *config, const struct evd_config_inpu
         evd_daemon_loop_begin(&daemon);
         evd_daemon_join(&daemon);
         if (daemon.fleet != NULL) evd_daemon_open_checker(&daemon); /* it cannot write before joining */
-        evd_daemon_open_ranker(&daemon);
         evd_daemon_follow_home_map(&daemon);
         log_start(&daemon);
         evd_daemon_tell_serving(&daemon);

@@ -100,7 +100,7 @@ static enum round run_round(struct evd_checker *checker, struct evd_check_schedu
             any_due = true;
             any_failed |= !check_project(checker, project);
         }
-    } while (page.count == EVD_CHECK_PAGE);
+    } while (page.count == EVD_PROJECT_PAGE);
     evd_runtime_lift_restore_gate(daemon->runtime, projects[EVD_INTEGRITY_READ_ONLY] == 0);
     for (size_t state = 0; state < EVD_INTEGRITY_STATES; state++)
         evd_figures_integrity(daemon->figures)->projects[state] = projects[state];

@@ -6,6 +6,7 @@
 
 #include "evidenced/base/clock.h"
 #include "evidenced/commands/plans.h"
+#include "evidenced/commands/ranking.h"
 
 static struct evd_text kind_of(const struct evd_driven *driven) {
     return evd_text_from(evd_names_operation_kind.names[driven->stand.kind]);
@@ -51,6 +52,14 @@ static void on_stalled(void *self, const struct evd_driven *driven) {
     evd_log_event(daemon->log, EVD_LOG_WARN, "operation-stalled", fields, sizeof fields / sizeof *fields);
 }
 
+static void on_job_succeeded(void *self, const struct evd_call *call) {
+    const struct evd_daemon *daemon = self;
+    if (call->command != &evd_list_ranked_stages) return;
+    const struct evd_ranked_stages *stages = call->state;
+    for (size_t i = 0; i < stages->count; i++)
+        evd_ranker_add(daemon->ranker, call->ids.project, stages->items[i]);
+}
+
 static void on_job_failed(void *self, const struct evd_call *call) {
     const struct evd_daemon *daemon = self;
     const struct evd_log_field fields[] = {
@@ -80,8 +89,10 @@ void evd_daemon_drive(struct evd_daemon *daemon) {
                                                       .settled = on_settled,
                                                       .stuck = on_stuck,
                                                       .stalled = on_stalled,
+                                                      .job_succeeded = on_job_succeeded,
                                                       .job_failed = on_job_failed}};
     options.plans = evd_operation_plans(&options.plan_count);
+    evd_daemon_open_ranker(daemon);
     daemon->driver = evd_driver_open(&options);
 }
 

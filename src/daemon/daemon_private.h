@@ -149,6 +149,9 @@ bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON
 /** Starts the thread that trains the rankings. */
 void evd_daemon_open_ranker(struct evd_daemon *daemon);
 
+/** Has the stage trained until it is idle. For any thread; a known stage is ignored. */
+void evd_ranker_add(struct evd_ranker *ranker, evd_uuid project, evd_uuid stage);
+
 /** Call it before the runtime closes; fine when none was opened. */
 void evd_daemon_close_ranker(struct evd_daemon *daemon);
 

@@ -1,22 +1,20 @@
 /*
- * The thread of priority screening. It finds the priority stages of projects that changed, gives each a step in turn,
+ * The thread of priority screening. It gives each stage that the driver has found a step in turn,
  * and keeps their models within the memory budget.
  */
-#include "daemon_call.h"
 #include "daemon_training.h"
 
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
 #include "evidenced/base/random.h"
-#include "evidenced/commands/integrity.h"
 #include "evidenced/commands/ranking.h"
 #include "evidenced/metrics/ranking.h"
+#include "evidenced/runtime/runtime.h"
 
 enum {
     TICK_MS = 10,
     POLL_MS = 1000, /* for what other daemons commit */
     RETRY_MS = 250,
-    FULL_SEARCH_MS = 300000,
     IDLE_MS = 600000,
     EVICTABLE_MS = 60000 /* when memory is short */
 };
@@ -26,10 +24,10 @@ struct evd_ranker {
     evd_uuid id;
     size_t budget_bytes;
     struct evd_training *trainings;
-    int64_t searched_ms, fully_searched_ms; /* 0: never */
+    struct evd_training *found; /* under the mutex; not yet among the trainings */
     pthread_t thread;
     pthread_mutex_t mutex;
-    pthread_cond_t stopped;
+    pthread_cond_t changed;
     atomic_bool stopping;
 };
 
@@ -37,43 +35,37 @@ static int64_t now_of(const struct evd_ranker *ranker) {
     return evd_clock_monotonic_ms(ranker->daemon->clock);
 }
 
-static void track(struct evd_ranker *ranker, evd_uuid project, evd_uuid stage) {
-    struct evd_training **link = &ranker->trainings;
-    while (*link != NULL && !evd_uuid_equal((*link)->stage, stage))
+/* Takes `training`, and appends it unless the list has its stage. */
+static void track(struct evd_training **link, struct evd_training *training) {
+    while (*link != NULL && !evd_uuid_equal((*link)->stage, training->stage))
         link = &(*link)->next;
-    if (*link != NULL) return;
-    *link = malloc(sizeof **link);
-    if (*link == NULL) abort();
-    **link = (struct evd_training){.project = project, .stage = stage, .worked_ms = now_of(ranker)};
+    training->next = NULL;
+    if (*link == NULL)
+        *link = training;
+    else
+        free(training);
 }
 
-/* Looks at the projects in which this daemon has committed since then. False if the store failed. */
-static bool search(struct evd_ranker *ranker, int64_t since_ms) {
-    struct evd_runtime *runtime = ranker->daemon->runtime;
-    struct evd_check_page page = {0};
-    do {
-        if (evd_daemon_call(runtime, &evd_list_checks, evd_uuid_nil(), &page) != EVD_OK) return false;
-        for (size_t i = 0; i < page.count && !ranker->stopping; i++) {
-            struct evd_ranked_stages stages;
-            if (evd_runtime_last_commit_ms(runtime, page.items[i].id) < since_ms ||
-                evd_daemon_call(runtime, &evd_list_ranked_stages, page.items[i].id, &stages) != EVD_OK)
-                continue;
-            for (size_t at = 0; at < stages.count; at++)
-                track(ranker, page.items[i].id, stages.items[at]);
-        }
-    } while (page.count == EVD_CHECK_PAGE && !ranker->stopping);
-    return true;
+void evd_ranker_add(struct evd_ranker *ranker, evd_uuid project, evd_uuid stage) {
+    struct evd_training *training = malloc(sizeof *training);
+    if (training == NULL) abort();
+    *training = (struct evd_training){.project = project, .stage = stage, .worked_ms = now_of(ranker)};
+    (void)pthread_mutex_lock(&ranker->mutex);
+    track(&ranker->found, training);
+    (void)pthread_cond_signal(&ranker->changed);
+    (void)pthread_mutex_unlock(&ranker->mutex);
 }
 
-static void search_when_due(struct evd_ranker *ranker) {
-    int64_t now_ms = now_of(ranker);
-    if (now_ms - ranker->searched_ms < POLL_MS) return;
-    bool is_full = ranker->fully_searched_ms == 0 || now_ms - ranker->fully_searched_ms > FULL_SEARCH_MS;
-    if (!search(ranker, is_full ? 0 : ranker->searched_ms))
-        ranker->fully_searched_ms = 0;
-    else if (is_full)
-        ranker->fully_searched_ms = now_ms;
-    ranker->searched_ms = now_ms;
+static void await_tick(struct evd_ranker *ranker) {
+    (void)pthread_mutex_lock(&ranker->mutex);
+    if (!ranker->stopping && ranker->found == NULL)
+        evd_condition_wait(&ranker->changed, &ranker->mutex, ranker->trainings == NULL ? IDLE_MS : TICK_MS);
+    while (ranker->found != NULL) {
+        struct evd_training *training = ranker->found;
+        ranker->found = training->next;
+        track(&ranker->trainings, training);
+    }
+    (void)pthread_mutex_unlock(&ranker->mutex);
 }
 
 /* Publishes the metrics, and returns the bytes in use. */
@@ -148,7 +140,7 @@ static void untrack(struct evd_training **link) {
 static void *run_thread(void *self) {
     struct evd_ranker *ranker = self;
     while (!ranker->stopping) {
-        search_when_due(ranker);
+        await_tick(ranker);
         for (struct evd_training **link = &ranker->trainings; *link != NULL && !ranker->stopping;) {
             if (attend(ranker, *link))
                 link = &(*link)->next;
@@ -156,13 +148,11 @@ static void *run_thread(void *self) {
                 untrack(link);
         }
         (void)measure(ranker);
-        (void)pthread_mutex_lock(&ranker->mutex);
-        if (!ranker->stopping)
-            evd_condition_wait(&ranker->stopped, &ranker->mutex, ranker->trainings == NULL ? POLL_MS : TICK_MS);
-        (void)pthread_mutex_unlock(&ranker->mutex);
     }
     while (ranker->trainings != NULL)
         untrack(&ranker->trainings);
+    while (ranker->found != NULL)
+        untrack(&ranker->found);
     return NULL;
 }
 
@@ -173,7 +163,7 @@ void evd_daemon_open_ranker(struct evd_daemon *daemon) {
     ranker->id = evd_uuid_random(evd_random_system());
     ranker->budget_bytes = (size_t)evd_config_number(daemon->config, EVD_CONFIG_RANKING_MEMORY_MIB) * EVD_MIB;
     (void)pthread_mutex_init(&ranker->mutex, NULL);
-    evd_condition_init(&ranker->stopped);
+    evd_condition_init(&ranker->changed);
     if (pthread_create(&ranker->thread, NULL, run_thread, ranker) != 0) abort();
 }
 
@@ -182,10 +172,10 @@ void evd_daemon_close_ranker(struct evd_daemon *daemon) {
     if (ranker == NULL) return;
     (void)pthread_mutex_lock(&ranker->mutex);
     ranker->stopping = true;
-    (void)pthread_cond_signal(&ranker->stopped);
+    (void)pthread_cond_signal(&ranker->changed);
     (void)pthread_mutex_unlock(&ranker->mutex);
     (void)pthread_join(ranker->thread, NULL);
-    (void)pthread_cond_destroy(&ranker->stopped);
+    (void)pthread_cond_destroy(&ranker->changed);
     (void)pthread_mutex_destroy(&ranker->mutex);
     free(ranker);
 }

@@ -48,7 +48,7 @@ static bool record_restore(struct evd_runtime *runtime, struct evd_restore *rest
         if (!run(runtime, &evd_list_checks, evd_uuid_nil(), &page, ret_error)) return false;
         for (size_t i = 0; i < page.count; i++)
             if (!run(runtime, &evd_record_restore, page.items[i].id, restore, ret_error)) return false;
-    } while (page.count == EVD_CHECK_PAGE);
+    } while (page.count == EVD_PROJECT_PAGE);
     /* The backup may hold sessions and links that have since been ended or used. */
     return run(runtime, &evd_replace_sign_in_key, evd_uuid_nil(), restore, ret_error);
 }

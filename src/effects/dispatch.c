@@ -66,10 +66,18 @@ static bool is_running(struct evd_call *call, evd_uuid id) {
     return operation != NULL && operation->status.value == EVD_OPERATION_RUNNING;
 }
 
+static bool is_project_deleted(struct evd_call *call) {
+    const struct evd_project_deletion *deletion;
+    EVD_WANT(call, PROJECT_DELETION, call->ids.project, &deletion);
+    evd_reader_fetch(call);
+    return deletion != NULL;
+}
+
+/* An intent that ends up without recipients is dropped. */
 static void fan_out_read(struct evd_call *call) {
     struct fan_out *state = EVD_CALL_STATE(call, fan_out);
     state->intent = next_due(call, EVD_INTENT_FAN_OUT);
-    if (state->intent == NULL) return;
+    if (state->intent == NULL || is_project_deleted(call)) return;
     const struct evd_notice_content *content = state->intent->content;
     if (content->kind.value == EVD_NOTICE_OPERATION_STALLED && !is_running(call, content->subject)) return;
     state->people = state->intent->recipients;

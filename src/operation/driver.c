@@ -187,7 +187,8 @@ static struct evd_scheduled_job *due_job_locked(const struct evd_driver *driver,
     struct evd_scheduled_job *due = NULL;
     for (size_t i = 0; i < driver->job_count; i++) {
         const struct evd_hand *hand = &driver->jobs[i].hand;
-        if (!hand->busy && hand->due_ms <= now && (due == NULL || hand->turn < due->hand.turn)) due = &driver->jobs[i];
+        if (!hand->busy && evd_job_is_due(&driver->jobs[i], now) && (due == NULL || hand->turn < due->hand.turn))
+            due = &driver->jobs[i];
     }
     return due;
 }
@@ -461,6 +462,8 @@ void evd_driver_close(struct evd_driver *driver) {
     }
     (void)pthread_cond_destroy(&driver->changed);
     (void)pthread_mutex_destroy(&driver->mutex);
+    for (size_t i = 0; i < driver->job_count; i++)
+        free(driver->jobs[i].backlog);
     free(driver->jobs);
     free(driver);
 }

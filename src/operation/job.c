@@ -1,32 +1,25 @@
 /*
- * One periodic job: a round visits each project in turn, one call at a time.
+ * One periodic job, one call at a time. A round gives each project one batch. A project that has work left, or failed,
+ * joins the backlog, whose entries take turns between the rounds. So no project waits for another to finish.
  */
 #include "evidenced/base/clock.h"
-#include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/runtime.h"
 #include "operation/private.h"
 
-enum { MOST_PAUSES = 5 }; /* then a periodic job leaves that project to its next round */
-struct project_list {
-    const struct evd_known_project *const *found;
-    size_t count;
-};
+#include <assert.h>
+
+enum { MOST_FAILURES = 5 }; /* then a periodic job leaves that project to its next round */
+
+static int64_t now_ms(const struct evd_scheduled_job *scheduled) {
+    return evd_clock_monotonic_ms(scheduled->hand.driver->options.clock);
+}
 
 static void list_read(struct evd_call *call) {
-    const struct evd_project_batch *batch = call->request;
-    struct project_list *list = EVD_CALL_STATE(call, project_list);
-    struct evd_value after = {.kind = EVD_VALUE_TEXT, .text = {batch->last_name, batch->last_name_bytes}};
-    struct evd_scan scan = {.index = EVD_INDEX_known_projects, .limit = EVD_PROJECT_BATCH};
-    if (batch->count > 0) {
-        scan.after = &after;
-        scan.after_id = batch->ids[batch->count - 1];
-    }
-    evd_reader_fetch(call);
-    evd_reader_scan(call, &scan, &list->found, &list->count);
+    evd_projects_read(call, call->request, EVD_CALL_STATE(call, evd_listed_projects));
 }
 
 static void list_derive(struct evd_call *call) {
-    (void)call; /* take_projects copies the result, once the runtime has confirmed the snapshot */
+    (void)call; /* settle_listing copies the result, once the runtime has confirmed the snapshot */
 }
 
 /* Not a view: it must wait until this daemon may write, because until then an older one can still add projects. */
@@ -36,68 +29,132 @@ static const struct evd_command list_projects = {
     .derive = list_derive,
 };
 
-static void take_projects(struct evd_project_batch *batch, const struct project_list *list) {
-    *batch = (struct evd_project_batch){.count = list->count};
-    for (size_t i = 0; i < list->count; i++)
-        batch->ids[i] = list->found[i]->project;
-    if (list->count == 0) return;
-    struct evd_text name = list->found[list->count - 1]->name;
-    batch->last_name_bytes = name.size_bytes;
-    if (name.size_bytes > 0) memcpy(batch->last_name, name.bytes, name.size_bytes);
+/* The backlog. */
+
+static void postpone(struct evd_scheduled_job *scheduled, int64_t due_ms) {
+    scheduled->backlog = reallocarray(scheduled->backlog, scheduled->backlog_count + 1, sizeof *scheduled->backlog);
+    if (scheduled->backlog == NULL) abort();
+    scheduled->visit.due_ms = due_ms;
+    scheduled->backlog[scheduled->backlog_count++] = scheduled->visit;
+}
+
+/* Among equals the first, which has waited longest. NULL if there is none. */
+static struct evd_job_visit *earliest(const struct evd_scheduled_job *scheduled) {
+    struct evd_job_visit *first = NULL;
+    for (size_t i = 0; i < scheduled->backlog_count; i++)
+        if (first == NULL || scheduled->backlog[i].due_ms < first->due_ms) first = &scheduled->backlog[i];
+    return first;
+}
+
+static void resume_earliest(struct evd_scheduled_job *scheduled) {
+    struct evd_job_visit *first = earliest(scheduled);
+    assert(first != NULL); /* otherwise only a round makes the job due */
+    scheduled->visit = *first;
+    scheduled->backlog_count--;
+    memmove(first, first + 1, (size_t)(scheduled->backlog + scheduled->backlog_count - first) * sizeof *first);
+}
+
+/* Rounds. */
+
+static bool is_idle(const struct evd_scheduled_job *scheduled, int64_t last_commit_ms) {
+    unsigned rounds = scheduled->job->idle_rounds;
+    return rounds > 0 && scheduled->round % rounds != 0 && last_commit_ms < scheduled->active_since_ms;
+}
+
+static bool needs_visit(const struct evd_scheduled_job *scheduled, evd_uuid project) {
+    for (size_t i = 0; i < scheduled->backlog_count; i++)
+        if (evd_uuid_equal(scheduled->backlog[i].project, project)) return false;
+    return !is_idle(scheduled, evd_runtime_last_commit_ms(scheduled->hand.driver->options.runtime, project));
+}
+
+static void end_round(struct evd_scheduled_job *scheduled) {
+    int64_t period_ms = scheduled->job->period_ms;
+    scheduled->projects = (struct evd_project_batch){0};
+    scheduled->round++;
+    scheduled->active_since_ms = scheduled->last_end_ms;
+    scheduled->last_end_ms = now_ms(scheduled);
+    scheduled->round_due_ms = period_ms == 0 ? INT64_MAX : scheduled->last_end_ms + period_ms;
+}
+
+static void reschedule(struct evd_scheduled_job *scheduled) {
+    const struct evd_project_batch *batch = &scheduled->projects;
+    if (batch->is_last && batch->next == batch->count) end_round(scheduled);
+    const struct evd_job_visit *first = earliest(scheduled);
+    scheduled->hand.due_ms = scheduled->round_due_ms;
+    if (first != NULL && first->due_ms < scheduled->round_due_ms) scheduled->hand.due_ms = first->due_ms;
+}
+
+bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms) {
+    struct evd_project_batch *batch = &scheduled->projects;
+    if (scheduled->round_due_ms <= at_ms && batch->next == batch->count) {
+        if (scheduled->job->per_project) {
+            batch->is_last = is_idle(scheduled, evd_runtime_last_activity_ms(scheduled->hand.driver->options.runtime));
+        } else {
+            *batch = (struct evd_project_batch){.count = needs_visit(scheduled, evd_uuid_nil()), .is_last = true};
+        }
+        reschedule(scheduled);
+    }
+    scheduled->is_in_round = scheduled->round_due_ms <= at_ms;
+    return scheduled->hand.due_ms <= at_ms;
 }
 
 void evd_job_begin(struct evd_scheduled_job *scheduled) {
     struct evd_project_batch *batch = &scheduled->projects;
     struct evd_ids ids = {.project = evd_uuid_nil()};
-    if (scheduled->job->per_project && batch->next == batch->count) {
-        evd_hand_run(&scheduled->hand, &list_projects, ids, evd_uuid_nil(), evd_uuid_nil(), batch);
+    if (!scheduled->is_in_round) {
+        resume_earliest(scheduled);
+    } else if (batch->next < batch->count) {
+        scheduled->visit = (struct evd_job_visit){.project = batch->ids[batch->next++]};
+    } else {
+        evd_hand_run(&scheduled->hand, &list_projects, ids, evd_uuid_nil(), evd_uuid_nil(), &batch->cursor);
         return;
     }
-    if (scheduled->job->per_project) ids.project = batch->ids[batch->next];
-    scheduled->run.again = false;
-    evd_hand_run(&scheduled->hand, scheduled->job->command, ids, evd_uuid_nil(), evd_uuid_nil(), &scheduled->run);
+    ids.project = scheduled->visit.project;
+    scheduled->visit.run.again = false;
+    evd_hand_run(&scheduled->hand, scheduled->job->command, ids, evd_uuid_nil(), evd_uuid_nil(), &scheduled->visit.run);
+}
+
+static void settle_listing(struct evd_scheduled_job *scheduled) {
+    if (scheduled->hand.call.outcome.code != EVD_OK) {
+        scheduled->round_due_ms = now_ms(scheduled) + evd_backoff_ms(scheduled->hand.pauses++);
+        return;
+    }
+    const struct evd_listed_projects *page = scheduled->hand.call.state;
+    struct evd_project_batch *batch = &scheduled->projects;
+    scheduled->hand.pauses = 0;
+    *batch = (struct evd_project_batch){.cursor = page->next, .is_last = page->count < EVD_PROJECT_PAGE};
+    for (size_t i = 0; i < page->count; i++)
+        if (needs_visit(scheduled, page->items[i]->project)) batch->ids[batch->count++] = page->items[i]->project;
 }
 
 static bool must_retry(const struct evd_scheduled_job *scheduled) {
-    const struct evd_call *call = &scheduled->hand.call;
-    if (call->outcome.code == EVD_OK) return false;
-    if (call->command == &list_projects || call->outcome.for_now) return true;
-    return evd_outcome_entry_of(call->outcome.code)->retryable &&
-           (scheduled->job->period_ms == 0 || scheduled->hand.pauses < MOST_PAUSES);
+    const struct evd_outcome *outcome = &scheduled->hand.call.outcome;
+    if (outcome->code == EVD_OK) return false;
+    if (outcome->for_now) return true;
+    return evd_outcome_entry_of(outcome->code)->retryable &&
+           (scheduled->job->period_ms == 0 || scheduled->visit.failures < MOST_FAILURES);
 }
 
-static bool is_skipped(const struct evd_scheduled_job *scheduled, evd_uuid project) {
-    unsigned rounds = scheduled->job->idle_rounds;
-    return rounds > 0 && scheduled->round % rounds != 0 &&
-           evd_runtime_last_commit_ms(scheduled->hand.driver->options.runtime, project) < scheduled->active_since_ms;
+static void settle_visit(struct evd_scheduled_job *scheduled) {
+    const struct evd_driver_observer *observer = &scheduled->hand.driver->options.observer;
+    const struct evd_call *call = &scheduled->hand.call;
+    struct evd_job_visit *visit = &scheduled->visit;
+    if (must_retry(scheduled)) {
+        postpone(scheduled, now_ms(scheduled) + evd_backoff_ms(visit->failures++));
+        return;
+    }
+    bool failed = call->outcome.code != EVD_OK;
+    visit->failures = 0;
+    if (!failed && observer->job_succeeded != NULL) observer->job_succeeded(observer->self, call);
+    if (failed && visit->run.skipped == 0 && observer->job_failed != NULL) observer->job_failed(observer->self, call);
+    if (failed ? evd_job_run_skip(&visit->run, call->outcome.code) : visit->run.again)
+        postpone(scheduled, now_ms(scheduled));
 }
 
 void evd_job_settle(struct evd_scheduled_job *scheduled) {
-    struct evd_hand *hand = &scheduled->hand;
-    struct evd_project_batch *batch = &scheduled->projects;
-    const struct evd_driver_options *options = &hand->driver->options;
-    bool failed = hand->call.outcome.code != EVD_OK;
-    if (must_retry(scheduled)) {
-        evd_hand_pause(hand);
-        return;
-    }
-    hand->pauses = 0;
-    if (failed && scheduled->run.skipped == 0 && options->observer.job_failed != NULL)
-        options->observer.job_failed(options->observer.self, &hand->call);
-    if (hand->call.command == &list_projects)
-        take_projects(batch, hand->call.state);
-    else if (failed ? evd_job_run_skip(&scheduled->run, hand->call.outcome.code) : scheduled->run.again)
-        return;
+    if (scheduled->hand.call.command == &list_projects)
+        settle_listing(scheduled);
     else
-        batch->next++;
-    scheduled->run.skipped = 0;
-    while (batch->next < batch->count && is_skipped(scheduled, batch->ids[batch->next]))
-        batch->next++;
-    if (batch->next < batch->count || batch->count == EVD_PROJECT_BATCH) return;
-    batch->next = batch->count = 0;
-    scheduled->round++;
-    scheduled->active_since_ms = scheduled->last_end_ms;
-    scheduled->last_end_ms = evd_clock_monotonic_ms(options->clock);
-    int64_t period_ms = scheduled->job->period_ms;
-    hand->due_ms = period_ms == 0 ? INT64_MAX : scheduled->last_end_ms + period_ms;
+        settle_visit(scheduled);
+    reschedule(scheduled);
 }

@@ -56,20 +56,30 @@ struct evd_running {
     struct evd_running *next;
 };
 
-enum { EVD_PROJECT_BATCH = 100 };
+/* A job's work on one project. */
+struct evd_job_visit {
+    evd_uuid project;
+    struct evd_job_run run;
+    unsigned failures; /* in a row */
+    int64_t due_ms;
+};
 
 /* One job in the driver's schedule. */
 struct evd_scheduled_job {
     struct evd_hand hand;
     const struct evd_job *job;
-    struct evd_job_run run;
+    struct evd_job_visit visit;    /* of the call in flight */
+    struct evd_job_visit *backlog; /* owned; at most one for each project */
+    size_t backlog_count;
+    bool is_in_round;
+    int64_t round_due_ms;
     uint64_t round;
     int64_t last_end_ms, active_since_ms; /* the ends of the last round and of the one before it */
     struct evd_project_batch {
-        evd_uuid ids[EVD_PROJECT_BATCH];
+        evd_uuid ids[EVD_PROJECT_PAGE];
         size_t count, next;
-        char last_name[EVD_LIMIT_NAME_BYTES]; /* with the last id, the cursor of the next batch */
-        size_t last_name_bytes;
+        bool is_last;
+        struct evd_project_cursor cursor;
     } projects;
 };
 
@@ -104,6 +114,9 @@ void evd_hand_run(struct evd_hand *hand, const struct evd_command *command, stru
 /** The call was taken up: release what it held, and be free for another. */
 void evd_hand_free(struct evd_hand *hand);
 
+/** The pause before a retry that has had so many pauses already. */
+int64_t evd_backoff_ms(unsigned pauses);
+
 /** Try again later: longer each time. */
 void evd_hand_pause(struct evd_hand *hand);
 
@@ -111,7 +124,10 @@ void evd_hand_pause(struct evd_hand *hand);
 void evd_running_begin(struct evd_running *running);
 bool evd_running_settle(struct evd_running *running);
 
-/** The same two for a job. */
+/** Whether a job that is not busy has a call to make. Passes over a round that has no project to visit. */
+bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms);
+
+/** Make that call, and take up its result. */
 void evd_job_begin(struct evd_scheduled_job *scheduled);
 void evd_job_settle(struct evd_scheduled_job *scheduled);
 

@@ -39,11 +39,13 @@ void evd_hand_free(struct evd_hand *hand) {
     evd_arena_done(&hand->arena);
 }
 
+int64_t evd_backoff_ms(unsigned pauses) {
+    int64_t pause_ms = (int64_t)FIRST_PAUSE_MS << (pauses < MOST_DOUBLINGS ? pauses : MOST_DOUBLINGS);
+    return pause_ms < LONGEST_PAUSE_MS ? pause_ms : LONGEST_PAUSE_MS;
+}
+
 void evd_hand_pause(struct evd_hand *hand) {
-    unsigned doublings = hand->pauses < MOST_DOUBLINGS ? hand->pauses : MOST_DOUBLINGS;
-    int64_t pause_ms = (int64_t)FIRST_PAUSE_MS << doublings;
-    hand->pauses++;
-    hand->due_ms = now_ms(hand->driver) + (pause_ms < LONGEST_PAUSE_MS ? pause_ms : LONGEST_PAUSE_MS);
+    hand->due_ms = now_ms(hand->driver) + evd_backoff_ms(hand->pauses++);
 }
 
 /* What to ask. */

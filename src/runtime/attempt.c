@@ -197,6 +197,10 @@ int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid p
     return runtime->last_commit_ms[activity_bucket(project)];
 }
 
+int64_t evd_runtime_last_activity_ms(const struct evd_runtime *runtime) {
+    return runtime->last_activity_ms;
+}
+
 static bool is_late(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock) >= call->deadline_ms;
 }
@@ -219,8 +223,9 @@ static enum evd_store_status commit(struct evd_call *call) {
         result = evd_txn_commit_again(txn, call->deadline_ms);
     if (result.status == EVD_STORE_OK) EVD_CALL_CRASH_POINT(call, COMMIT_KNOWN);
     if (result.status == EVD_STORE_OK) count_file_bytes(call);
-    call->runtime->last_commit_ms[activity_bucket(call->ids.project)] =
-        evd_clock_monotonic_ms(call->runtime->options.clock);
+    int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
+    call->runtime->last_commit_ms[activity_bucket(call->ids.project)] = now_ms;
+    if (!evd_uuid_is_nil(call->ids.project)) call->runtime->last_activity_ms = now_ms;
     return result.status;
 }
 

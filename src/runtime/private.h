@@ -31,6 +31,7 @@ struct evd_runtime {
     _Atomic bool is_gate_lifted, stops_long_reads;
     _Atomic evd_stamp watermark;
     _Atomic int64_t last_commit_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
+    _Atomic int64_t last_activity_ms;
     _Atomic uint64_t file_bytes_stored, file_bytes_freed;
 
     pthread_mutex_t mutex; /* of all below */

@@ -121,6 +121,21 @@ START_TEST(a_fan_out_survives_restarts_and_a_second_dispatcher) {
 }
 END_TEST
 
+START_TEST(a_deleted_projects_notice_is_dropped_and_later_ones_are_delivered) {
+    begin();
+    notify(CROWD);
+    request(&evd_command_set_enrolment, 0, "{\"enrolled\":false}");
+    request(&evd_command_delete_project, 0, NULL);
+    operations_finish(&house);
+    evd_test_clock_advance(&house.clock, 1);
+    house.project = imports_id(request(&evd_command_create_project, 0, "{\"name\":\"Other\"}"), "projectId");
+    notify(CROWD);
+    run_job(&evd_job_fan_out, 4);
+    ck_assert_uint_eq(inbox_total(), CROWD);
+    end();
+}
+END_TEST
+
 static void start_derive(struct evd_call *call) {
     for (unsigned i = 0; i < 2; i++) {
         struct evd_operation operation = {.base.id = command_id(i + 1),
@@ -501,6 +516,7 @@ EVD_TEST_MAIN("commands: effects", with_the_fold_off_nothing_is_pending_and_prog
               stages_are_limited_and_a_project_above_the_limit_keeps_working,
               notices_are_inline_up_to_the_limit_and_a_retry_or_replay_adds_none,
               a_fan_out_survives_restarts_and_a_second_dispatcher,
+              a_deleted_projects_notice_is_dropped_and_later_ones_are_delivered,
               only_an_operation_still_running_at_its_limit_is_reported_as_stalled,
               an_expired_mail_lease_is_taken_over_and_sent_mail_is_not_repeated,
               failing_mail_backs_off_is_abandoned_and_then_expires, rejected_mail_is_not_retried,

@@ -146,12 +146,12 @@ END_TEST
 START_TEST(projects_of_one_name_are_listed_across_pages) {
     struct evd_check_page page = {0};
     house_open(&house, 0);
-    for (unsigned i = 1; i <= EVD_CHECK_PAGE + 1; i++) {
+    for (unsigned i = 1; i <= EVD_PROJECT_PAGE + 1; i++) {
         struct evd_known_project known = {.base.id = person(i), .project = person(i), .name = EVD_TEXT("Same")};
         BEHIND_INSERT(&house, known_project, &known);
     }
     ck_assert_int_eq(run(&evd_list_checks, &page), EVD_OK);
-    ck_assert_uint_eq(page.count, EVD_CHECK_PAGE);
+    ck_assert_uint_eq(page.count, EVD_PROJECT_PAGE);
     ck_assert_int_eq(run(&evd_list_checks, &page), EVD_OK);
     ck_assert_uint_eq(page.count, 1);
     house_close(&house);

@@ -191,6 +191,50 @@ START_TEST(a_job_visits_every_project_once_per_period) {
 }
 END_TEST
 
+static enum evd_outcome_code trouble;
+static unsigned troubled_runs;
+
+/* The fixture's project never finishes. */
+static struct evd_outcome troubled_refuse(struct evd_call *call) {
+    bool is_troubled = evd_uuid_equal(call->ids.project, house.project);
+    troubled_runs += is_troubled;
+    job_runs += !is_troubled;
+    if (!is_troubled || trouble == EVD_OK) return evd_ok();
+    return (struct evd_outcome){.code = trouble, .for_now = trouble == EVD_FENCED};
+}
+
+static void troubled_derive(struct evd_call *call) {
+    evd_job_run_of(call)->again = evd_uuid_equal(call->ids.project, house.project);
+}
+
+START_TEST(a_project_that_is_busy_or_fails_does_not_delay_the_others) {
+    static const enum evd_outcome_code troubles[] = {EVD_OK, EVD_FENCED, EVD_STORE_IS_CORRUPT};
+    const struct evd_command command = {EVD_JOB_COMMAND("Troubled"), .outcomes = EVD_OUTCOMES(EVD_FENCED),
+                                        .refuse = troubled_refuse, .derive = troubled_derive};
+    const struct evd_job troubled = {.command = &command, .period_ms = 1000, .per_project = true},
+                         *jobs[] = {&troubled, NULL};
+    struct evd_driver_options options = begin();
+    struct reply reply = ask_ok(&house, &evd_command_create_project, (struct evd_ids){0}, house.admin, command_id(100),
+                                "{\"name\":\"z\"}");
+    reply_done(&reply);
+    options.jobs = jobs;
+    for (size_t i = 0; i < sizeof troubles / sizeof *troubles; i++) {
+        struct evd_driver *driver = evd_driver_open(&options);
+        trouble = troubles[i];
+        job_runs = troubled_runs = 0;
+        for (unsigned round = 1; round <= 3; round++) {
+            for (unsigned step = 0; step < 20; step++)
+                (void)evd_driver_step(driver);
+            ck_assert_uint_eq(job_runs, round);
+            evd_test_clock_advance(&house.clock, troubled.period_ms);
+        }
+        ck_assert(trouble == EVD_OK ? troubled_runs > 20 : troubled_runs == 3);
+        evd_driver_close(driver);
+    }
+    end();
+}
+END_TEST
+
 static int64_t tick_us, ticked_us;
 
 static int64_t ticking_us(void *self) {
@@ -228,4 +272,5 @@ EVD_TEST_MAIN("operation: phases and jobs", a_sweep_resumes_at_its_cursor_under_
               deferred_items_stall_an_operation_until_they_are_free, cancel_runs_the_rollback_with_the_stored_state,
               a_phased_operation_runs_beside_an_import_and_a_cancelled_import_is_undone,
               an_operation_that_nobody_drives_is_taken_over_when_its_lease_expires,
-              a_job_visits_every_project_once_per_period, a_retry_that_falls_due_between_two_clock_readings_is_run)
+              a_job_visits_every_project_once_per_period, a_project_that_is_busy_or_fails_does_not_delay_the_others,
+              a_retry_that_falls_due_between_two_clock_readings_is_run)

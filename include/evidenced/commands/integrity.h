@@ -4,19 +4,18 @@
 
 #include "evidenced/domain/integrity.h"
 #include "evidenced/runtime/command.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/verify/verification.h"
 
-enum { EVD_CHECK_PAGE = 100 };
-
-/* Zero it to start. A page with fewer than EVD_CHECK_PAGE items is the last. */
+/* Zero it to start. A page with fewer than EVD_PROJECT_PAGE items is the last. */
 struct evd_check_page {
     struct evd_checked_project {
         evd_uuid id;
         int64_t created_at_ms;
         struct evd_project_check check;
-    } items[EVD_CHECK_PAGE];
-    size_t count, last_name_bytes;
-    char last_name[EVD_LIMIT_NAME_BYTES];
+    } items[EVD_PROJECT_PAGE];
+    size_t count;
+    struct evd_project_cursor cursor;
 };
 
 /** Replaces an evd_check_page with the next one. */

@@ -12,7 +12,7 @@ struct evd_ranked_stages {
     size_t count;
 };
 
-/** Fills an evd_ranked_stages with the project's priority stages, and a former one whose queue is not empty. */
+/** A job. Its state is an evd_ranked_stages: the priority stages, and a former one whose queue is not empty. */
 extern const struct evd_command evd_list_ranked_stages;
 
 struct evd_ranking_page {

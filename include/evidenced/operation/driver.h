@@ -38,6 +38,7 @@ struct evd_driver_observer {
     void (*stuck)(void *self, const struct evd_driven *driven, const struct evd_command *command,
                   enum evd_outcome_code code);
     void (*stalled)(void *self, const struct evd_driven *driven); /* once, when it passes its time limit */
+    void (*job_succeeded)(void *self, const struct evd_call *call);
     void (*job_failed)(void *self, const struct evd_call *call);
 };
 

@@ -21,7 +21,7 @@ struct evd_job {
     .name = (job_name), .commit = EVD_COMMIT_SWAP, .scope = EVD_WRITES_DEFINITIONS, .of_service = true
 
 struct evd_job_run {
-    bool again;     /* work is left: run again for this project without waiting for the next round */
+    bool again;     /* work is left: run again for this project once the others have had their turn */
     bool is_queue;  /* set by a job that takes the first item of a queue after `skipped` */
     size_t skipped; /* items that failed in this round */
 };
@@ -34,5 +34,24 @@ static inline struct evd_job_run *evd_job_run_of(struct evd_call *call) {
     if (call->request == NULL) call->request = EVD_NEW(call->arena, struct evd_job_run);
     return call->request;
 }
+
+enum { EVD_PROJECT_PAGE = 100 };
+
+/* A position in the list of all projects. Zero is its start. */
+struct evd_project_cursor {
+    evd_uuid id;
+    char name[EVD_LIMIT_NAME_BYTES];
+    size_t name_bytes;
+};
+
+struct evd_listed_projects {
+    const struct evd_known_project *const *items; /* valid for the attempt */
+    size_t count;                                 /* below EVD_PROJECT_PAGE on the last page */
+    struct evd_project_cursor next;
+};
+
+/** Reads the projects after the cursor. */
+void evd_projects_read(struct evd_call *call, const struct evd_project_cursor *after,
+                       struct evd_listed_projects *ret_page);
 
 #endif

@@ -94,6 +94,9 @@ int64_t evd_runtime_settled(struct evd_runtime *runtime);
 /** Monotonic time of this runtime's last commit in the project, or later: projects share hash buckets. 0: never. */
 int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid project);
 
+/** The same for any project. */
+int64_t evd_runtime_last_activity_ms(const struct evd_runtime *runtime);
+
 /** Answer a call that waited. is_over: all it waited for has ended; else it is told that it must ask again. */
 void evd_runtime_answer(struct evd_call *call, bool is_over);
 

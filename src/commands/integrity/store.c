@@ -5,34 +5,28 @@
 #include "evidenced/runtime/job.h"
 
 struct listing {
-    const struct evd_known_project *const *projects;
-    const struct evd_project_check *checks[EVD_CHECK_PAGE];
-    size_t count;
+    struct evd_listed_projects projects;
+    const struct evd_project_check *checks[EVD_PROJECT_PAGE];
 };
 
 static void list_read(struct evd_call *call) {
     const struct evd_check_page *page = call->request;
     struct listing *listing = EVD_CALL_STATE(call, listing);
-    const struct evd_value after = {.kind = EVD_VALUE_TEXT, .text = {page->last_name, page->last_name_bytes}};
-    struct evd_scan scan = {.index = EVD_INDEX_known_projects, .after = &after, .limit = EVD_CHECK_PAGE};
-    if (page->count > 0) scan.after_id = page->items[page->count - 1].id;
-    evd_reader_fetch(call);
-    evd_reader_scan(call, &scan, &listing->projects, &listing->count);
-    for (size_t i = 0; i < listing->count; i++)
-        EVD_WANT(call, PROJECT_CHECK, listing->projects[i]->project, &listing->checks[i]);
+    evd_projects_read(call, &page->cursor, &listing->projects);
+    for (size_t i = 0; i < listing->projects.count; i++)
+        EVD_WANT(call, PROJECT_CHECK, listing->projects.items[i]->project, &listing->checks[i]);
 }
 
 static void list_derive(struct evd_call *call) {
     struct evd_check_page *page = call->request;
     const struct listing *listing = call->state;
-    page->count = listing->count;
-    for (size_t i = 0; i < listing->count; i++) {
-        const struct evd_known_project *known = listing->projects[i];
+    page->cursor = listing->projects.next;
+    page->count = listing->projects.count;
+    for (size_t i = 0; i < listing->projects.count; i++) {
+        const struct evd_known_project *known = listing->projects.items[i];
         page->items[i] =
             (struct evd_checked_project){.id = known->project, .created_at_ms = evd_stamp_ms(known->base.stamp)};
         if (listing->checks[i] != NULL) page->items[i].check = *listing->checks[i];
-        page->last_name_bytes = known->name.size_bytes;
-        if (known->name.size_bytes > 0) memcpy(page->last_name, known->name.bytes, known->name.size_bytes);
     }
 }
 

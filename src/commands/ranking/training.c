@@ -8,15 +8,16 @@
 
 #include <assert.h>
 
+enum { FIND_PERIOD_MS = 1000, FIND_IDLE_ROUNDS = 300 };
+
 static void derive_nothing(struct evd_call *call) {
-    (void)call; /* read has filled in the request */
+    (void)call; /* read has filled in the result */
 }
 
 static void list_read(struct evd_call *call) {
-    struct evd_ranked_stages *stages = call->request;
+    struct evd_ranked_stages *stages = EVD_CALL_STATE(call, evd_ranked_stages);
     const struct evd_workflow *workflow = evd_workflow_read(call);
     const struct evd_ranking_change *const *changes;
-    stages->count = 0;
     if (evd_ranking_changes_read(call, evd_uuid_nil(), 1, &changes) > 0)
         stages->items[stages->count++] = changes[0]->stage;
     for (size_t i = 0; i < workflow->count && stages->count < sizeof stages->items / sizeof *stages->items; i++)
@@ -29,6 +30,10 @@ const struct evd_command evd_list_ranked_stages = {.name = "ListRankedStages",
                                                    .of_service = true,
                                                    .read = list_read,
                                                    .derive = derive_nothing};
+const struct evd_job evd_job_find_ranked_stages = {.command = &evd_list_ranked_stages,
+                                                   .period_ms = FIND_PERIOD_MS,
+                                                   .per_project = true,
+                                                   .idle_rounds = FIND_IDLE_ROUNDS};
 
 static void read_changes(struct evd_call *call, struct evd_ranking_page *page) {
     page->count = evd_ranking_changes_read(call, page->stage, EVD_RANKING_PAGE, &page->changes);
