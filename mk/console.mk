@@ -26,7 +26,7 @@ $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	    web/src/viewer/pdf.ts web/src/viewer/pdf-data.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
-	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; s|.*/node_modules/||p' | \
+	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|.*/node_modules/||p' | \
 	    xargs -I{} find {} -maxdepth 1 -iname 'licen[cs]e*') \
 	    $(PDFJS_LICENSES) >$(abspath $(@D))/LICENSES
 	@cp web/public/* $(@D)

@@ -128,7 +128,7 @@ START_TEST(a_deleted_projects_notice_is_dropped_and_later_ones_are_delivered) {
     request(&evd_command_delete_project, 0, NULL);
     operations_finish(&house);
     evd_test_clock_advance(&house.clock, 1);
-    house.project = imports_id(request(&evd_command_create_project, 0, "{\"name\":\"Other\"}"), "projectId");
+    house.project = imports_id(request(&evd_command_create_project, 0, "{\"name\":\"Other\"}"), "id");
     notify(CROWD);
     run_job(&evd_job_fan_out, 4);
     ck_assert_uint_eq(inbox_total(), CROWD);

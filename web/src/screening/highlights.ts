@@ -3,8 +3,8 @@ import type { Schemas } from '@evidenced/client';
 import { useMemo, useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { useRead } from '../ui/query';
-import type { Matcher } from './highlighted';
-import { termMatcher } from './terms';
+import type { Matcher } from '../ui/highlighted';
+import { termMatcher } from '../ui/terms';
 
 export type Highlights = {
   terms?: Schemas['HighlightsView'];

@@ -4,7 +4,7 @@ import { problemOf } from '../api';
 import { useProject } from '../context';
 import { Field, Form, textOf } from '../ui/controls';
 import { Dialog } from '../ui/dialog';
-import { parseTerms } from './terms';
+import { parseTerms } from '../ui/terms';
 
 const MAX_TERMS = 500;
 const MAX_TERM_LENGTH = 100;
