@@ -6,6 +6,13 @@
 
 #include "evidenced/store/store.h"
 
+#include <bson/bson.h>
+
+/* libbson 2.3 renamed it. "Unsafe" means that the caller numbers the keys. */
+#if !BSON_CHECK_VERSION(2, 3, 0)
+#define bson_append_array_unsafe_begin bson_append_array_begin
+#endif
+
 /** Read a stored document: its version. False when it is not BSON, or its version not an int64. Borrows bytes. */
 bool evd_document_image(const uint8_t *bytes, size_t size_bytes, struct evd_image *ret_image);
 

@@ -12,6 +12,7 @@
 #include "../support/test.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/limits.h"
+#include "store/document.h"
 
 #include <bson/bson.h>
 
@@ -90,7 +91,7 @@ static SUITE_UNUSED void append_members(bson_t *document, const struct thing *th
     bson_t members, member;
     char at[2] = "0";
     if (thing->reviewers[0] == 0) return;
-    bson_append_array_begin(document, "members", -1, &members);
+    bson_append_array_unsafe_begin(document, "members", -1, &members);
     for (unsigned i = 0; i < 4 && thing->reviewers[i] != 0; i++, at[0]++) {
         bson_append_document_begin(&members, at, 1, &member);
         append_uuid(&member, "reviewer", numbered(0xCC, thing->reviewers[i]));
@@ -103,7 +104,7 @@ static SUITE_UNUSED void append_tags(bson_t *document, const struct thing *thing
     bson_t tags;
     char at[2] = "0";
     if (thing->tags[0] == NULL) return;
-    bson_append_array_begin(document, "tags", -1, &tags);
+    bson_append_array_unsafe_begin(document, "tags", -1, &tags);
     for (unsigned i = 0; i < 4 && thing->tags[i] != NULL; i++, at[0]++)
         bson_append_utf8(&tags, at, 1, thing->tags[i], -1);
     bson_append_array_end(document, &tags);

@@ -44,7 +44,7 @@ static bson_t *command_new(struct evd_mongo_txn *txn, const struct evd_write *co
     bson_t *command = BCON_NEW("bulkWrite", BCON_INT32(1), "errorsOnly", BCON_BOOL(true));
     bson_t namespaces = BSON_INITIALIZER, operations, operation;
     int32_t positions[UINT8_MAX + 1] = {0}, listed = 0; /* in namespaces, from 1 */
-    bson_append_array_begin(command, "ops", -1, &operations);
+    bson_append_array_unsafe_begin(command, "ops", -1, &operations);
     for (size_t i = 0; i < count; i++) {
         evd_collection in = writes[i]->key.in;
         if (positions[in] == 0) {

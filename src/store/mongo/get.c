@@ -47,7 +47,7 @@ static void filter_append(bson_t *filter, const struct evd_mongo *store, struct 
         return;
     }
     bson_append_document_begin(filter, "_id", 3, &condition);
-    bson_append_array_begin(&condition, "$in", 3, &ids);
+    bson_append_array_unsafe_begin(&condition, "$in", 3, &ids);
     for (size_t i = 0; i < group.count; i++)
         evd_mongo_id_append(&ids, EVD_MONGO_ARRAY_KEY(i), -1, &group.wanted[i].key);
     bson_append_array_end(&condition, &ids);

@@ -25,7 +25,7 @@ static void present_append(bson_t *filter, const char *path) {
     static const char *const types[] = {"binData", "string", "int", "long", "date", "bool"};
     bson_t condition, list;
     bson_append_document_begin(filter, path, -1, &condition);
-    bson_append_array_begin(&condition, "$type", 5, &list);
+    bson_append_array_unsafe_begin(&condition, "$type", 5, &list);
     for (size_t i = 0; i < sizeof types / sizeof *types; i++)
         (void)bson_append_utf8(&list, EVD_MONGO_ARRAY_KEY(i), -1, types[i], -1);
     bson_append_array_end(&condition, &list);
@@ -57,7 +57,7 @@ static void beyond_append(bson_t *alternatives, const struct evd_range *range, s
 
 static void after_append(bson_t *filter, const struct evd_range *range) {
     bson_t alternatives;
-    bson_append_array_begin(filter, "$or", 3, &alternatives);
+    bson_append_array_unsafe_begin(filter, "$or", 3, &alternatives);
     for (size_t same = 0; same <= range->index->path_count - range->equal_count; same++)
         beyond_append(&alternatives, range, same);
     bson_append_array_end(filter, &alternatives);

@@ -101,7 +101,7 @@ static void command_append(const struct evd_catalogue *catalogue, evd_collection
     const char *key;
     uint32_t listed = 0;
     (void)bson_append_utf8(command, "createIndexes", -1, catalogue->collection_names[in], -1);
-    bson_append_array_begin(command, "indexes", -1, &list);
+    bson_append_array_unsafe_begin(command, "indexes", -1, &list);
     for (size_t i = 0; i < catalogue->index_count; i++) {
         if (catalogue->indexes[i].on != in) continue;
         (void)bson_uint32_to_string(listed++, &key, buffer, sizeof buffer);

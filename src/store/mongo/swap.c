@@ -7,7 +7,7 @@
 static void documents_append(bson_t *command, const struct evd_write *write) {
     bson_t list, document = BSON_INITIALIZER;
     evd_mongo_wrap(&write->key, &write->after, &document);
-    bson_append_array_begin(command, "documents", -1, &list);
+    bson_append_array_unsafe_begin(command, "documents", -1, &list);
     (void)bson_append_document(&list, "0", 1, &document);
     bson_append_array_end(command, &list);
     bson_destroy(&document);
@@ -17,7 +17,7 @@ static void change_append(bson_t *command, const struct evd_write *write) {
     bool deletes = write->kind == EVD_DELETE;
     bson_t list, change, met = BSON_INITIALIZER, document = BSON_INITIALIZER;
     evd_mongo_guard_append(&met, write);
-    bson_append_array_begin(command, deletes ? "deletes" : "updates", -1, &list);
+    bson_append_array_unsafe_begin(command, deletes ? "deletes" : "updates", -1, &list);
     bson_append_document_begin(&list, "0", 1, &change);
     (void)bson_append_document(&change, "q", 1, &met);
     if (deletes) {

@@ -33,7 +33,7 @@ void evd_mongo_guard_append(bson_t *to, const struct evd_write *write) {
     }
     bson_t condition, list;
     bson_append_document_begin(to, "version", -1, &condition);
-    bson_append_array_begin(&condition, "$in", 3, &list);
+    bson_append_array_unsafe_begin(&condition, "$in", 3, &list);
     (void)bson_append_null(&list, "0", 1);
     (void)bson_append_int64(&list, "1", 1, 0);
     bson_append_array_end(&condition, &list);
