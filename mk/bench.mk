@@ -14,7 +14,7 @@ STORE         ?= embedded
 
 bench-on-mongodb = MONGODB_SNAPSHOT_SECONDS=$${MONGODB_SNAPSHOT_SECONDS:-300} $(ON_MONGODB)
 
-## make bench           measure against the baselines; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
+## make bench           throughput, latency and memory; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
 bench: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@mkdir -p $(BUILD)/bench
 	@$(bench-on-$(STORE)) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/bench --out $(BUILD)/bench/results.json \
@@ -47,24 +47,9 @@ check-load: $(BENCH) $(PROGRAMS)
 	    then passed=$$((passed + 1)); else failed=$$((failed + 1)); fi; done; \
 	    echo "$$passed $$failed 0" >$(BUILD)/totals/$@@$(PROFILE); [ $$failed -eq 0 ]
 
-# What one command is made of: save, save-all, complete, autosave, and floor-… of each.
-PROFILE_OF       ?= save
-PROFILE_COMMANDS ?= 100
-
-.PHONY: profile
-
-# profile: instructions of one command, by valgrind: PROFILE_OF=save (save-all, complete, autosave, floor-save …)
-profile: $(BENCH)
-	@mkdir -p $(BUILD)/bench
-	@valgrind --quiet --tool=callgrind --collect-atstart=no --toggle-collect=bench_profile_turn \
-	    --callgrind-out-file=$(BUILD)/bench/callgrind.$(PROFILE_OF) $(BENCH) profile --daemon none \
-	    --directory $(BUILD)/bench --out $(BUILD)/bench/profile.json --only $(PROFILE_OF) \
-	    --commands $(PROFILE_COMMANDS) >/dev/null
-	@tests/load/profile-table $(BUILD)/bench/callgrind.$(PROFILE_OF) $(PROFILE_COMMANDS)
-
-$(BENCH): $(BENCH_OBJS) $(O)/tests/support/mongo_address.o $(LIB)
+$(BENCH): $(BENCH_OBJS) $(SUPPORT_OBJS) $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $(BENCH_OBJS) $(O)/tests/support/mongo_address.o $(LIB) $(ALL_LIBS) -lm
+	@$(CC) $(ALL_LDFLAGS) -o $@ $(BENCH_OBJS) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
 
 -include $(BENCH_OBJS:.o=.d)
 

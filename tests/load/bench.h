@@ -1,13 +1,11 @@
 /*
- * The bench: what a command costs, beside the least it could cost.
+ * The bench: the daemon over HTTP.
  *
- * Every row compares two sides that do the same work for the same time from the same number of clients: the daemon over
- * HTTP, and a floor in this process. They take turns, round by round, so that what the machine does meanwhile hits
+ * Where a row compares two sides, they take turns, round by round, so that what the machine does meanwhile hits
  * both. What goes wrong ends the program: a bench that answers anyway measures nothing.
  *
  *   main       what is asked for: one of the jobs below
- *   measure    the job of `make bench`: every kind of work beside its floor
- *   profile    the job of `make profile`: one command after the other, for callgrind
+ *   measure    the job of `make bench`: every kind of work
  *   soak       the job of `make soak`: reviewers work, the daemon stays as it was, and nothing is lost
  *   reviewer   such a day: what is written, read, and asked again
  *   recount    what the daemon says of it afterwards
@@ -21,10 +19,7 @@
  *   http       asking it one thing
  *   fleet      clients on one thread, at their own pace or at a given one
  *   parts      what clients of a fleet do: write, or read
- *   inside     the runtime and a store in this process, without HTTP; a fleet of clients without threads
- *   trace      what one command asks of the store
- *   floor      the same put straight into a store, from a thread a client
- *   import     files of references, and the same records put straight into a store
+ *   import     files of references
  *   compare    rounds, medians, ratios
  *   report     the tables and results.json
  */
@@ -79,7 +74,6 @@ bool bench_measure(const struct bench_setting *setting);
 void bench_measure_locks(const struct bench_setting *setting);
 void bench_review(const struct bench_setting *setting);
 void bench_streams(const struct bench_setting *setting);
-bool bench_profile(const struct bench_setting *setting);
 bool bench_soak(const struct bench_setting *setting);
 bool bench_overload(const struct bench_setting *setting);
 bool bench_slow_clients(const struct bench_setting *setting);
@@ -127,10 +121,10 @@ struct bench_side {
     void (*run)(void *self, double seconds, struct bench_round *ret_round);
 };
 
-enum { BENCH_SIDES = 3, BENCH_FLOOR = 0 };
+enum { BENCH_SIDES = 3, BENCH_BASELINE = 0 };
 
 /* Medians over the rounds; the slowest and the counts are over all of them. Ratios are medians of each round's own, to
- * the side BENCH_FLOOR. */
+ * the side BENCH_BASELINE. */
 struct bench_result {
     struct bench_round round;
     double ratio, p99_ratio;
@@ -302,52 +296,6 @@ void bench_slow_free(struct bench_slow *slow);
 void bench_slow_begin(struct bench_slow *slow);
 void bench_slow_end(struct bench_slow *slow);
 
-/* Inside. */
-
-struct bench_inside;
-
-/** workers 0: whoever asks also does the work. */
-struct bench_inside *bench_inside_open(const char *directory, unsigned workers);
-void bench_inside_close(struct bench_inside *inside);
-struct bench_asker bench_inside_asker(struct bench_inside *inside);
-
-struct bench_crew;
-
-struct bench_crew *bench_crew_new(struct bench_inside *inside, const struct bench_project *project,
-                                  struct bench_author *authors, const char *const *studies, unsigned clients,
-                                  enum bench_verb verb);
-void bench_crew_free(struct bench_crew *crew);
-struct bench_side bench_crew_side(struct bench_crew *crew);
-
-/** Run one command of that author; its memory at the end, in bytes: the body, both arenas, and the most the parsed JSON
- * took on the way. */
-struct bench_memory {
-    size_t body_bytes, call_bytes, attempt_bytes, json_bytes;
-};
-struct bench_memory bench_inside_memory(struct bench_inside *inside, const struct bench_project *project,
-                                        struct bench_author *author, const char *study, enum bench_verb verb);
-
-/* Floor. */
-
-struct bench_trace;
-
-/** Run one command of that author and keep what it asked of the store. */
-struct bench_trace *bench_trace_take(struct bench_inside *inside, const struct bench_project *project,
-                                     struct bench_author *author, const char *study, enum bench_verb verb);
-void bench_trace_free(struct bench_trace *trace);
-
-struct bench_floor;
-
-/** Threads that read and commit what the trace holds, each on records of its own; on one study they share the study's
- * and go one by one, in the order they came. with_parse: each parses the body first. trace: borrowed. */
-struct bench_floor *bench_floor_new(struct bench_inside *inside, const struct bench_trace *trace, unsigned clients,
-                                    bool one_study, bool with_parse);
-void bench_floor_free(struct bench_floor *floor);
-struct bench_side bench_floor_side(struct bench_floor *floor);
-
-/** One turn of the first thread, on this one. */
-void bench_floor_turn(struct bench_floor *floor);
-
 /* Import. Rates are in rows. */
 
 struct bench_importer;
@@ -405,12 +353,5 @@ void bench_bulk(const struct bench_setting *setting);
 
 /** Measure the duplicates rows, on a daemon of their own. */
 void bench_duplicates(const struct bench_setting *setting);
-
-struct bench_rows;
-
-/** The records of such files, written from one thread. */
-struct bench_rows *bench_rows_new(struct bench_inside *inside);
-void bench_rows_free(struct bench_rows *rows);
-struct bench_side bench_rows_side(struct bench_rows *rows);
 
 #endif

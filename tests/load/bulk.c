@@ -1,11 +1,11 @@
 /*
- * The row bulk-10000: an update of every study's PDF path, relative to reading and replacing the same records once in
- * batches of 100; and Saves on other studies of the project meanwhile. BENCH_BULK_STUDIES sets another size.
+ * The row bulk-10000: an update of every study's PDF path, and Saves on other studies of the project meanwhile.
+ * BENCH_BULK_STUDIES sets another size.
  */
-#include "inside.h"
+#include "bench.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/records/bson.h"
 
 #include <jansson.h>
 #include <math.h>
@@ -20,10 +20,9 @@ enum { DEFAULT_STUDIES = 10000, BATCH = 100, ABSTRACT_BYTES = 1500, REVIEWERS = 
 
 struct bulk {
     struct bench_process *process;
-    struct bench_inside *baseline;
     struct bench_project project;
     struct evd_arena arena;
-    struct evd_key *keys;
+    evd_uuid *ids;
     size_t count;
     unsigned round;
     char abstract[ABSTRACT_BYTES + 1];
@@ -44,51 +43,14 @@ static void add_batch(struct bulk *bulk, size_t first) {
     json_t *receipt = json_loads(response, 0, NULL);
     for (size_t i = 0; i < BATCH; i++) {
         const json_t *id = json_object_get(json_array_get(json_object_get(receipt, "rows"), i), "studyId");
-        bulk->keys[first + i] = (struct evd_key){.project = bench_person(0), .in = EVD_IN_STUDY};
-        if (!evd_uuid_parse(evd_text_from(json_string_value(id)), &bulk->keys[first + i].id))
-            bench_fail("%s", response);
+        if (!evd_uuid_parse(evd_text_from(json_string_value(id)), &bulk->ids[first + i])) bench_fail("%s", response);
     }
     json_decref(receipt);
     free(response);
 }
 
-static void write_batch(const struct bulk *bulk, const struct evd_key *keys) {
-    struct evd_write writes[BATCH];
-    struct evd_image stored[BATCH] = {0};
-    struct evd_txn *txn = NULL;
-    struct evd_arena arena;
-    evd_arena_init(&arena, SIZE_MAX);
-    if (evd_txn_open(bulk->baseline->store, EVD_READ_SNAPSHOT, INT64_MAX, &arena, &txn).status != EVD_STORE_OK ||
-        evd_txn_get(txn, keys, BATCH, stored).status != EVD_STORE_OK)
-        bench_fail("the baseline cannot read");
-    for (size_t i = 0; i < BATCH; i++) {
-        struct evd_study study = {.base = {keys[i].id, keys[i].project, stored[i].version + 1, 1},
-                                  .title = EVD_TEXT("A study"),
-                                  .doi = EVD_TEXT("10.1/bulk.1000"),
-                                  .abstract = {bulk->abstract, ABSTRACT_BYTES},
-                                  .pdf_relative_path = EVD_TEXT("1/1000.pdf"),
-                                  .random_key = 1,
-                                  .added_at = 1};
-        writes[i] = (struct evd_write){.kind = stored[i].size_bytes == 0 ? EVD_INSERT : EVD_REPLACE,
-                                       .key = keys[i],
-                                       .before = stored[i],
-                                       .was_read = true,
-                                       .after = evd_bson_encode(&evd_type_study, &study, &arena)};
-    }
-    if (evd_txn_commit(txn, writes, BATCH).status != EVD_STORE_OK) bench_fail("the baseline cannot write");
-    evd_txn_close(txn);
-    evd_arena_done(&arena);
-}
-
 static double rate_since(const struct bulk *bulk, int64_t begun_ns) {
     return (double)bulk->count * 1e9 / (double)(bench_now_ns() - begun_ns);
-}
-
-static double run_baseline(const struct bulk *bulk) {
-    int64_t begun_ns = bench_now_ns();
-    for (size_t i = 0; i < bulk->count; i += BATCH)
-        write_batch(bulk, bulk->keys + i);
-    return rate_since(bulk, begun_ns);
 }
 
 static double run_update(struct bulk *bulk) {
@@ -98,7 +60,7 @@ static double run_update(struct bulk *bulk) {
     evd_buffer_add_text(&csv, EVD_TEXT("studyId,pdfRelativePath\n"));
     bulk->round++;
     for (size_t i = 0; i < bulk->count; i++) {
-        evd_uuid_format(bulk->keys[i].id, id);
+        evd_uuid_format(bulk->ids[i], id);
         evd_buffer_print(&csv, "%s,%u/%zu.pdf\n", id, bulk->round, i);
     }
     int64_t begun_ns = bench_now_ns();
@@ -145,28 +107,24 @@ void bench_bulk(const struct bench_setting *setting) {
     if (!bench_wants(setting, "bulk-10000")) return;
     const char *size = getenv("BENCH_BULK_STUDIES");
     struct bulk bulk = {.count = size == NULL ? DEFAULT_STUDIES : strtoul(size, NULL, 10) / BATCH * BATCH};
-    double rates[BENCH_MOST_ROUNDS], baselines[BENCH_MOST_ROUNDS];
+    double rates[BENCH_MOST_ROUNDS];
     evd_arena_init(&bulk.arena, SIZE_MAX);
     const char *directory = evd_text_print(&bulk.arena, "%s/bulk", setting->directory).bytes;
     if (mkdir(directory, 0700) != 0) bench_fail("cannot create %s", directory);
     bulk.process = bench_process_start(setting->binary, directory, BENCH_WORKERS);
-    bulk.baseline = bench_inside_open(evd_text_print(&bulk.arena, "%s/inside", directory).bytes, 0);
-    bulk.keys = EVD_NEW_ARRAY(&bulk.arena, struct evd_key, bulk.count);
+    bulk.ids = EVD_NEW_ARRAY(&bulk.arena, evd_uuid, bulk.count);
     memset(bulk.abstract, 'a', ABSTRACT_BYTES);
     struct bench_asker http = bench_http_asker(bulk.process);
     bench_furnish(&http, &bulk.project);
     for (size_t i = 0; i < bulk.count; i += BATCH)
         add_batch(&bulk, i);
-    (void)run_baseline(&bulk);
     for (unsigned i = 0; i < setting->rounds; i++) {
-        baselines[i] = run_baseline(&bulk);
         rates[i] = run_update(&bulk);
     }
-    double rate = bench_median(rates, setting->rounds), baseline = bench_median(baselines, setting->rounds);
-    bench_row(size == NULL ? "bulk-10000" : "bulk-custom-size", rate, "rows/s", baseline, rate / baseline, NAN);
+    double rate = bench_median(rates, setting->rounds);
+    bench_row(size == NULL ? "bulk-10000" : "bulk-custom-size", rate, "rows/s", NAN, NAN, NAN);
     bench_row("bulk-memory", bench_process_figures(bulk.process).peak_mib, "MiB", NAN, NAN, NAN);
     measure_saves(&bulk, setting->seconds * setting->rounds);
-    bench_inside_close(bulk.baseline);
     bench_process_stop(bulk.process);
     evd_arena_done(&bulk.arena);
 }

@@ -140,5 +140,5 @@ void bench_compare(const struct bench_side *sides, size_t count, unsigned rounds
             run(&sides[side], seconds, &seen[side][i]);
         }
     for (size_t side = 0; side < count; side++)
-        ret_results[side] = result_of(seen[side], seen[BENCH_FLOOR], rounds);
+        ret_results[side] = result_of(seen[side], seen[BENCH_BASELINE], rounds);
 }

@@ -21,7 +21,6 @@ static const struct job {
     bool (*run)(const struct bench_setting *setting);
     bool judges; /* it says whether what is to be reached was */
 } jobs[] = {{"measure", bench_measure, false},
-            {"profile", bench_profile, false},
             {"soak", bench_soak, true},
             {"overload", bench_overload, true},
             {"slow-clients", bench_slow_clients, true}};
@@ -91,7 +90,7 @@ static double positive(const char *text) {
 static const struct job *job_named(const char *name) {
     for (size_t i = 0; i < sizeof jobs / sizeof *jobs; i++)
         if (name != NULL && strcmp(jobs[i].name, name) == 0) return &jobs[i];
-    bench_fail("it needs a job: measure, profile, soak, overload, slow-clients");
+    bench_fail("it needs a job: measure, soak, overload, slow-clients");
 }
 
 static const char *take_options(int argc, char *argv[], struct bench_setting *setting) {

@@ -77,7 +77,7 @@ bool bench_overload(const struct bench_setting *setting) {
     bench_process_stop(office.process);
     const struct bench_result *loaded = &results[1];
     bench_row("capacity", capacity, "1/s", NAN, NAN, NAN);
-    tell("overload", loaded, &results[BENCH_FLOOR]);
+    tell("overload", loaded, &results[BENCH_BASELINE]);
     return expect(loaded->round.shed > 0, "nobody was turned away") &
            expect(loaded->round.exhausted == 0, "commands ran out of attempts") &
            expect(setting->untimed || loaded->p99_ratio <= 3, "who is served waits more than 3 times as long");
@@ -116,7 +116,7 @@ bool bench_slow_clients(const struct bench_setting *setting) {
     bench_slow_free(accompanied.slow);
     bench_process_stop(office.process);
     const struct bench_result *beside = &results[1];
-    tell("slow-clients", beside, &results[BENCH_FLOOR]);
+    tell("slow-clients", beside, &results[BENCH_BASELINE]);
     return expect(accompanied.descriptors >= SLOW_CLIENTS, "the slow ones were not there") &
            expect(beside->round.shed + beside->round.exhausted == 0, "somebody was turned away") &
            expect(setting->untimed || beside->ratio >= 0.8, "the others do less than 0.8 of what they did") &

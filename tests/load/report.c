@@ -45,7 +45,7 @@ void bench_rows_print(void) {
     }
 }
 
-/* What is to be reached. A row that was not measured says nothing. Ratios to the baseline serve profiling only. */
+/* What is to be reached. A row that was not measured says nothing. */
 enum figure { VALUE, RATIO };
 
 static const struct target {
@@ -83,8 +83,7 @@ static const struct target {
                {"report-save-p99", "relative to no reports", RATIO, false, 3},
                {"files-memory", "MiB", VALUE, false, 300},
                {"lock-repeat", "per second", VALUE, true, 500000},
-               {"resident-idle", "MiB", VALUE, false, 40},
-               {"memory-save-200", "KiB", VALUE, false, 256}};
+               {"resident-idle", "MiB", VALUE, false, 40}};
 
 static double figure_of(const struct target *target) {
     for (size_t i = 0; i < row_count; i++) {

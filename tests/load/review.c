@@ -4,8 +4,6 @@
  * stage.
  */
 #include "connection.h"
-#include "inside.h"
-#include "trace.h"
 
 #include <jansson.h>
 #include <math.h>
@@ -186,42 +184,16 @@ static struct bench_side side_of(struct team *team, bool decides) {
     return (struct bench_side){team, bench_fleet_side(team->fleet).processor, decides ? run_decide : run_next};
 }
 
-/* Only the read and the write of the study: one compare-and-set. Borrows the images. */
-static struct bench_trace *study_swap_of(const struct bench_trace *trace) {
-    struct bench_trace *swap = bench_alloc(sizeof *swap);
-    memset(swap, 0, sizeof *swap);
-    for (size_t i = 0; i < trace->write_count; i++) {
-        if (trace->writes[i].key.in != EVD_IN_STUDY) continue;
-        swap->writes[swap->write_count++] = trace->writes[i];
-        swap->reads[swap->read_count++].key = trace->writes[i].key;
-    }
-    return swap;
-}
-
-static void measure_throughput(const struct bench_setting *setting, struct bench_inside *inside, struct project *large,
-                               bool decides) {
+static void measure_throughput(const struct bench_setting *setting, struct project *large, bool decides) {
     const char *name = decides ? "decide-10" : "next-32";
     unsigned clients = decides ? VOTERS : CLIENTS;
-    char path[BENCH_PATH_BYTES], *receipt;
     struct bench_result results[BENCH_SIDES];
     if (!bench_wants(setting, name)) return;
-    struct project inner = project_of(bench_inside_asker(inside), 1);
-    (void)snprintf(path, sizeof path, "%s/stages/%s/studies/%s/decision", inner.path, inner.screening,
-                   inner.studies[0]);
-    struct bench_trace *trace = bench_trace_request(inside, 1, path, NULL, evd_text_from(vote), &receipt),
-                       *swap = study_swap_of(trace);
-    struct bench_floor *baseline = bench_floor_new(inside, decides ? trace : swap, clients, false, false);
     struct team *team = team_new(large, clients);
-    const struct bench_side sides[] = {bench_floor_side(baseline), side_of(team, decides)};
-    bench_compare(sides, 2, setting->rounds, setting->seconds, results);
-    bench_row(name, results[1].round.rate, "1/s", results[0].round.rate, results[1].ratio,
-              decides ? results[1].p99_ratio : NAN);
+    const struct bench_side side = side_of(team, decides);
+    bench_compare(&side, 1, setting->rounds, setting->seconds, results);
+    bench_row(name, results[0].round.rate, "1/s", NAN, NAN, NAN);
     bench_fleet_free(team->fleet);
-    bench_floor_free(baseline);
-    bench_trace_free(trace);
-    free(swap);
-    free(receipt);
-    free(inner.studies);
 }
 
 /* The mean time of one client, so that a rare long scan counts. */
@@ -372,19 +344,17 @@ void bench_review(const struct bench_setting *setting) {
     (void)snprintf(directory, sizeof directory, "%s/review", setting->directory);
     if (mkdir(directory, 0700) != 0) bench_fail("cannot create %s", directory);
     struct bench_process *process = bench_process_start(setting->binary, directory, BENCH_WORKERS);
-    (void)snprintf(directory, sizeof directory, "%s/review/inside", setting->directory);
-    struct bench_inside *inside = bench_inside_open(directory, BENCH_WORKERS);
     struct project projects[] = {project_of(bench_http_asker(process), SMALL),
                                  project_of(bench_http_asker(process), size)};
     measure_progress(setting, "progress-scale", projects);
     measure_list(setting, "list-scale", projects);
-    measure_throughput(setting, inside, &projects[1], false);
+    measure_throughput(setting, &projects[1], false);
     if (scales || commands) measure_next_scale(setting, "next-scale", projects);
     if (commands) {
         measure_command_scale("command-scale-decide", DECIDE, projects);
         measure_command_scale("command-scale-complete", COMPLETE, projects);
     }
-    measure_throughput(setting, inside, &projects[1], true);
+    measure_throughput(setting, &projects[1], true);
     if (scales) {
         use_up(&projects[1], size / 10 * 9);
         measure_next_scale(setting, "next-scale-used", projects);
@@ -395,6 +365,5 @@ void bench_review(const struct bench_setting *setting) {
     if (publishes) measure_publications(projects);
     free(projects[0].studies);
     free(projects[1].studies);
-    bench_inside_close(inside);
     bench_process_stop(process);
 }

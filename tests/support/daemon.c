@@ -8,6 +8,7 @@
 #include "test.h"
 
 #include <check.h>
+#include <err.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -29,17 +30,24 @@ struct launch {
     size_t argument_count, variable_count;
 };
 
+/* Not Check's assertions, because the benchmarks start daemons outside a test. */
+#define REQUIRE(condition, ...) ((condition) ? (void)0 : errx(EXIT_FAILURE, __VA_ARGS__))
+
 void evd_daemon_process_init(struct evd_daemon_process *process) {
+    evd_daemon_process_init_in(process, evd_test_directory());
+    if (evd_store_fixture_is_mongo()) process->store = evd_mongo_fixture_new();
+}
+
+void evd_daemon_process_init_in(struct evd_daemon_process *process, const char *directory) {
     char private_path[PATH_BYTES], jwks_path[PATH_BYTES], error[256] = "";
     *process = (struct evd_daemon_process){.log_fd = -1, .store = "embedded"};
-    if (evd_store_fixture_is_mongo()) process->store = evd_mongo_fixture_new();
-    (void)snprintf(process->directory, sizeof process->directory, "%s", evd_test_directory());
+    (void)snprintf(process->directory, sizeof process->directory, "%s", directory);
     (void)snprintf(process->control, sizeof process->control, "%s/data/control.sock", process->directory);
     (void)snprintf(private_path, sizeof private_path, "%s/key.json", process->directory);
     (void)snprintf(jwks_path, sizeof jwks_path, "%s/jwks.json", process->directory);
-    ck_assert_msg(evd_mint_key_create(private_path, jwks_path, error), "%s", error);
+    REQUIRE(access(private_path, F_OK) == 0 || evd_mint_key_create(private_path, jwks_path, error), "%s", error);
     process->key = evd_mint_key_open(private_path, error);
-    ck_assert_msg(process->key != NULL, "%s", error);
+    REQUIRE(process->key != NULL, "%s", error);
     (void)pthread_mutex_init(&process->mutex, NULL);
     (void)pthread_cond_init(&process->changed, NULL);
 }
@@ -50,37 +58,37 @@ void evd_test_program(const char *name, char ret_path[EVD_TEST_PROGRAM_BYTES]) {
     char self[DIRECTORY_BYTES];
     if (directory == NULL) {
         ssize_t self_bytes = readlink("/proc/self/exe", self, sizeof self - 1);
-        ck_assert_int_gt(self_bytes, 0);
+        REQUIRE(self_bytes > 0, "%s failed", __func__);
         self[self_bytes] = '\0';
         char *tests = strstr(self, "/tests/");
-        ck_assert_msg(tests != NULL, "set EVIDENCED_BIN to the directory the programs are in");
+        REQUIRE(tests != NULL, "set EVIDENCED_BIN to the directory the programs are in");
         *tests = '\0';
         directory = self;
     }
     int size = snprintf(ret_path, EVD_TEST_PROGRAM_BYTES, "%s/%s", directory, name);
-    ck_assert_int_lt(size, EVD_TEST_PROGRAM_BYTES);
-    ck_assert_msg(access(ret_path, X_OK) == 0, "%s is missing", ret_path);
+    REQUIRE(size < EVD_TEST_PROGRAM_BYTES, "%s failed", __func__);
+    REQUIRE(access(ret_path, X_OK) == 0, "%s is missing", ret_path);
 }
 
 static void add_argument(struct launch *launch, const char *text) {
-    ck_assert_uint_lt(launch->argument_count, ARGUMENTS - 1);
+    REQUIRE(launch->argument_count < ARGUMENTS - 1, "%s failed", __func__);
     launch->arguments[launch->argument_count++] = text;
 }
 
 static void add_variable(struct launch *launch, const char *text) {
-    ck_assert_uint_lt(launch->variable_count, ENVIRONMENT - 1);
+    REQUIRE(launch->variable_count < ENVIRONMENT - 1, "%s failed", __func__);
     launch->environment[launch->variable_count++] = text;
 }
 
 /* Only the process itself knows its LISTEN_PID, so a shell that becomes it says it. */
 static void add_program(struct launch *launch, const struct evd_daemon_process *process) {
-    evd_test_program("evidenced", launch->binary);
+    if (process->binary == NULL) evd_test_program("evidenced", launch->binary);
     if (process->handed > 0) {
         add_argument(launch, "/bin/sh");
         add_argument(launch, "-c");
         add_argument(launch, "LISTEN_PID=$$ exec \"$0\" \"$@\"");
     }
-    add_argument(launch, launch->binary);
+    add_argument(launch, process->binary == NULL ? launch->binary : process->binary);
 }
 
 static void launch_prepare(struct launch *launch, const struct evd_daemon_process *process) {
@@ -103,7 +111,7 @@ static void launch_prepare(struct launch *launch, const struct evd_daemon_proces
     for (size_t i = 0; process->arguments[i] != NULL; i++)
         add_argument(launch, process->arguments[i]);
     for (char **variable = environ; *variable != NULL; variable++)
-        if (strncmp(*variable, "EVIDENCED_", 10) != 0) add_variable(launch, *variable);
+        if (process->is_benchmarked || strncmp(*variable, "EVIDENCED_", 10) != 0) add_variable(launch, *variable);
     for (size_t i = 0; process->variables[i] != NULL; i++)
         add_variable(launch, process->variables[i]);
 }
@@ -128,6 +136,7 @@ static void *read_log(void *self) {
         ssize_t got = read(process->log_fd, piece, sizeof piece);
         if (got < 0 && errno == EINTR) continue;
         if (got <= 0) break;
+        if (process->is_benchmarked && evd_daemon_process_has_logged(process, "\"admin_port\":")) continue;
         keep(process, piece, (size_t)got);
     }
     (void)pthread_mutex_lock(&process->mutex);
@@ -152,7 +161,7 @@ static bool await_log(struct evd_daemon_process *process, const char *text) {
 }
 
 void evd_daemon_process_await_log(struct evd_daemon_process *process, const char *text) {
-    if (!await_log(process, text)) ck_abort_msg("no %s in: %s", text, process->log);
+    if (!await_log(process, text)) errx(EXIT_FAILURE, "no %s in: %s", text, process->log);
 }
 
 bool evd_daemon_process_has_logged(struct evd_daemon_process *process, const char *text) {
@@ -167,7 +176,7 @@ static uint16_t port_in_log(struct evd_daemon_process *process, const char *memb
     const char *at = strstr(strstr(process->log, "\"event\":\"listening\""), member);
     unsigned long port = at == NULL ? 0 : strtoul(at + strlen(member), NULL, 10);
     (void)pthread_mutex_unlock(&process->mutex);
-    ck_assert_uint_gt(port, 0);
+    REQUIRE(port > 0, "%s failed", __func__);
     return (uint16_t)port;
 }
 
@@ -183,15 +192,15 @@ static void hand_over(int fd) {
 void evd_daemon_process_launch(struct evd_daemon_process *process) {
     struct launch launch;
     int pipe_fds[2];
-    ck_assert_int_eq(process->pid, 0);
+    REQUIRE(process->pid == 0, "%s failed", __func__);
     launch_prepare(&launch, process);
     free(process->log);
     process->log = NULL;
     process->log_bytes = 0;
     process->log_ended = false;
-    ck_assert_int_eq(pipe2(pipe_fds, O_CLOEXEC), 0);
+    REQUIRE(pipe2(pipe_fds, O_CLOEXEC) == 0, "%s failed", __func__);
     process->pid = fork();
-    ck_assert_int_ge(process->pid, 0);
+    REQUIRE(process->pid >= 0, "%s failed", __func__);
     if (process->pid == 0) {
         (void)dup2(pipe_fds[1], STDOUT_FILENO);
         (void)dup2(pipe_fds[1], STDERR_FILENO);
@@ -202,14 +211,14 @@ void evd_daemon_process_launch(struct evd_daemon_process *process) {
     }
     (void)close(pipe_fds[1]);
     process->log_fd = pipe_fds[0];
-    ck_assert_int_eq(pthread_create(&process->reader, NULL, read_log, process), 0);
+    REQUIRE(pthread_create(&process->reader, NULL, read_log, process) == 0, "%s failed", __func__);
 }
 
 int evd_daemon_process_wait(struct evd_daemon_process *process) {
     int status = 0;
-    ck_assert_int_gt(process->pid, 0);
+    REQUIRE(process->pid > 0, "%s failed", __func__);
     while (waitpid(process->pid, &status, 0) < 0)
-        ck_assert_int_eq(errno, EINTR);
+        REQUIRE(errno == EINTR, "%s failed", __func__);
     (void)pthread_join(process->reader, NULL);
     (void)close(process->log_fd);
     process->log_fd = -1;
@@ -227,7 +236,8 @@ int evd_daemon_process_try(struct evd_daemon_process *process) {
 
 void evd_daemon_process_start(struct evd_daemon_process *process) {
     int status = evd_daemon_process_try(process);
-    if (status != 0) ck_abort_msg("the daemon ended with %d: %s", status, process->log == NULL ? "" : process->log);
+    if (status != 0)
+        errx(EXIT_FAILURE, "the daemon ended with %d: %s", status, process->log == NULL ? "" : process->log);
 }
 
 int evd_daemon_process_fail(struct evd_daemon_process *process) {
@@ -236,13 +246,13 @@ int evd_daemon_process_fail(struct evd_daemon_process *process) {
 }
 
 void evd_daemon_process_signal(struct evd_daemon_process *process, int signal) {
-    ck_assert_int_gt(process->pid, 0);
-    ck_assert_int_eq(kill(process->pid, signal), 0);
+    REQUIRE(process->pid > 0, "%s failed", __func__);
+    REQUIRE(kill(process->pid, signal) == 0, "%s failed", __func__);
 }
 
 void evd_daemon_process_kill(struct evd_daemon_process *process) {
     evd_daemon_process_signal(process, SIGKILL);
-    ck_assert_int_eq(evd_daemon_process_wait(process), -SIGKILL);
+    REQUIRE(evd_daemon_process_wait(process) == -SIGKILL, "%s failed", __func__);
 }
 
 int evd_daemon_process_stop(struct evd_daemon_process *process) {
@@ -266,8 +276,8 @@ void evd_daemon_process_token(const struct evd_daemon_process *process, const ch
                                      .subject = evd_text_from(subject),
                                      .scope = evd_text_from(scope),
                                      .issued_ms = evd_clock_wall_ms(evd_clock_system()),
-                                     .life_seconds = 3600};
-    ck_assert_msg(evd_mint_token(process->key, &claims, ret_token, error), "%s", error);
+                                     .life_seconds = process->is_benchmarked ? 86400 : 3600};
+    REQUIRE(evd_mint_token(process->key, &claims, ret_token, error), "%s", error);
 }
 
 evd_uuid evd_daemon_process_investigator(const char *subject) {

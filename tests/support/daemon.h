@@ -22,15 +22,17 @@ struct evd_mint_key;
 enum { DAEMON_PATIENCE_S = 60, DAEMON_TOKEN_BYTES = 16384, DAEMON_EXTRAS = 24 };
 
 struct evd_daemon_process {
-    char directory[256]; /* its own; `data`, the keys */
+    char directory[320]; /* its own; `data`, the keys */
     pid_t pid;           /* 0: not running */
     uint16_t api_port, admin_port;
-    char control[300]; /* the control socket */
+    char control[340]; /* the control socket */
     struct evd_mint_key *key;
     const char *store; /* what --store says: embedded, or a database of its own on the MongoDB under test. Another
                           process's, to work on the same records */
     const char *arguments[DAEMON_EXTRAS + 1]; /* more options, a NULL behind; set between init and start */
     const char *variables[DAEMON_EXTRAS + 1]; /* more of its environment, `EVIDENCED_CRASH_AT=derived`, … */
+    const char *binary;                       /* NULL: this build's */
+    bool is_benchmarked; /* it inherits the EVIDENCED_ variables, and its log is kept only until it listens */
     int handed; /* above 0: handed over as descriptor 3 with the process's own LISTEN_PID, as systemd does; LISTEN_FDS
                    is for `variables` to say */
 
@@ -52,6 +54,9 @@ void evd_test_program(const char *name, char ret_path[EVD_TEST_PROGRAM_BYTES]);
 
 /** A fresh directory and a new key pair. Nothing runs yet. */
 void evd_daemon_process_init(struct evd_daemon_process *process);
+
+/** The same in that directory, with the keys that are there, if any. */
+void evd_daemon_process_init_in(struct evd_daemon_process *process, const char *directory);
 
 /** Start, with drain-seconds 0 and generous limits unless `arguments` say otherwise, and wait until it listens. */
 void evd_daemon_process_start(struct evd_daemon_process *process);

@@ -60,15 +60,15 @@ const postgresAlone = (lock: boolean): Side => () => withDatabase(async () => {
 });
 
 const sides = {
-  'save-many': evidenced('alone-save-many'),
-  'save-mongodb': evidenced('alone-save-many', undefined, ['../../support/with-mongodb', build]),
+  'save-many': evidenced('save-many-10'),
+  'save-mongodb': evidenced('save-many-10', undefined, ['../../support/with-mongodb', build]),
   'node-one-process': nodeService(1),
   'node-process-per-core': nodeService(availableParallelism()),
-  'save-one': evidenced('alone-save-one'),
+  'save-one': evidenced('save-one-10'),
   'postgres-row-lock': postgresAlone(true),
   'postgres-optimistic': postgresAlone(false),
-  'complete': evidenced('alone-complete'),
-  'complete-released': evidenced('alone-complete', released),
+  'complete': evidenced('complete-many-10'),
+  'complete-released': evidenced('complete-many-10', released),
 };
 type SideName = keyof typeof sides;
 
