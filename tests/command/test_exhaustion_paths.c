@@ -68,7 +68,7 @@ static void exhaust(struct asked *asked) {
     if (times[number_of_command(command)]++ >= EACH_TIMES) return;
     /* Commands allocate alike on both stores, and each try on MongoDB is a transaction. test_exhaustion.c and
      * test_exhaustion_steps.c fail every allocation there. */
-    int64_t stride = evd_store_fixture_is_mongo() ? 7 : 1;
+    int64_t stride = evd_store_fixture_is_mongo() ? 7 : EVD_TEST_STRIDE;
     for (enum source source = ATTEMPT_ARENA; source < SOURCES; source++) {
         for (int64_t at = 1; fails_at(asked, source, at);)
             at += stride;

@@ -281,7 +281,7 @@ static const char *random_csv(unsigned *seed) {
 
 START_TEST(random_imports_stay_consistent_and_undo_completely) {
     begin();
-    for (unsigned round = 0, seed = 1; round < 25; round++) {
+    for (unsigned round = 0, seed = 1; round < 25 / EVD_TEST_STRIDE; round++) {
         evd_uuid done[3];
         for (size_t i = 0; i < 3; i++)
             done[i] = import(random_csv(&seed), NULL);

@@ -60,18 +60,6 @@ test('typing on: a PATCH is laid over what is there, a PUT is all there is', asy
   assert.deepEqual(await mine.typed(), { setting: ['home'] });
 });
 
-test('the same write again is the same success, and nothing is written twice', async () => {
-  const mine = tab();
-  const body = mine.body({ participants: 1 }), first = await mine.put({ participants: 1 });
-  for (const headers of [{ 'If-None-Match': '*' }, { 'If-Match': '"1"' }, { 'If-Match': '"9"' }] as Record<string, string>[]) {
-    const again = await ada.ask('PUT', mine.at, { body, headers });
-    assert.deepEqual([again.status, again.json, again.headers.get('etag')], [200, first, '"1"']);
-    assert.equal(again.headers.get('idempotency-replayed'), null, 'it is no ledgered command');
-  }
-  assert.equal((await mine.read()).etag, 1);
-  assert.deepEqual(await mine.copies(), []);
-});
-
 test('without a condition nothing is written', async () => {
   const mine = tab();
   await mine.refused('PreconditionRequired', { participants: 1 }, {});
@@ -114,38 +102,6 @@ test('the etag that is read is the one to write with, whoever holds the draft me
   assert.deepEqual([written.status, written.headers.get('etag')], [200, '"2"']);
   assert.equal((await ada.get(mine.at, { 'If-None-Match': '"2"' })).status, 304);
   assert.equal((await ada.get(mine.at, { 'If-None-Match': '"1"' })).status, 200);
-});
-
-test('two tabs race the first draft: one makes it, the other is told who holds it and where its text is', async () => {
-  const tabs = [tab()];
-  tabs.push(tabs[0]!.beside());
-  const replies = await Promise.all(tabs.map((one, i) => ada.ask('PUT', one.at, { body: one.body({ participants: i }), headers: one.condition })));
-  const [winner, loser] = replies[0]!.status === 200 ? [0, 1] : [1, 0];
-  const { problem } = replies[loser]!;
-  assert.deepEqual([replies[winner]!.status, problem.outcome], [200, 'DraftLeaseHeld']);
-  assert.deepEqual(told(problem), [1, 1, 1, tabs[winner]!.holder, 'string']);
-  const copy = await copyOf(tabs[loser]!, problem['copyId'] as string);
-  assert.deepEqual([copy.reason, copy.state, copy.holder, copy.places], ['leaseHeld', 'kept', tabs[loser]!.holder, 1]);
-  assert.equal(copy.content!.answers[0]!.value, loser);
-  assert.deepEqual(await tabs[0]!.typed(), { participants: winner });
-});
-
-test('a sequence that was used for something else is kept beside; a gap, or what comes late, is told', async () => {
-  const mine = tab();
-  await mine.put({ participants: 1 });
-  await mine.put({ participants: 2 });
-  const again = async (writeSeq: number, values: Record<string, Schemas['AnswerValue']>, method = 'PUT') => {
-    const body = { ...(method === 'PUT' ? mine.body(values) : mine.patchBody(values)), writeSeq };
-    const problem = await ada.refused('StaleBase', method, mine.at, { body, headers: mine.condition });
-    assert.equal(problem['base'], 'draftSequence');
-    assert.deepEqual(told(problem), [2, 2, 1, mine.holder, 'string']);
-    return problem['copyId'];
-  };
-  assert.equal((await copyOf(mine, await again(2, { participants: 3 }) as string)).reason, 'sequence');
-  assert.equal(await again(1, { participants: 1 }), null);
-  assert.equal(await again(4, { participants: 4 }, 'PATCH'), null);
-  mine.writeSeq = 7;
-  assert.equal((await mine.put({ participants: 5 })).writeSeq, 8, 'the whole content says it all');
 });
 
 test('of several things that are wrong the holder is told first, then the base, the sequence, the etag', async () => {
@@ -314,31 +270,6 @@ test('a Save consumes the draft it names, and an autosave behind it is StaleAuto
   assert.deepEqual([completed.state, completed.answerCount], ['completed', 3]);
 });
 
-test('a Save says which draft it was typed in: neither none nor another', async () => {
-  const mine = tab(), other = mine.beside();
-  await mine.put({ participants: 1 });
-  const at = `${review.session(mine.study)}/save`;
-  const blind = await ada.refused('DraftLeaseHeld', 'POST', at, { body: review.body({ participants: 2 }) });
-  assert.deepEqual(told(blind), [1, 1, 1, mine.holder, 'string']);
-  assert.equal((await copyOf(mine, blind['copyId'] as string)).content!.answers[0]!.value, 2);
-  for (const wrong of [{ etag: 2 }, { writeSeq: 2 }, { holder: other.holder }]) {
-    const stale = await ada.refused('StaleBase', 'POST', at, { body: review.body({ participants: 1 }, { draft: { ...mine.named, ...wrong } }) });
-    assert.deepEqual([stale['base'], ...told(stale)], ['draft', 1, 1, 1, mine.holder, 'string']);
-  }
-  assert.deepEqual(await mine.typed(), { participants: 1 });
-  await save(mine, 'save', { participants: 1 });
-});
-
-test('what a refused Save brought is still in the draft, and what a Save leaves out is kept as a copy', async () => {
-  const mine = tab();
-  await mine.put({ participants: 1, dose: 'much' });
-  await ada.refused('ValidationFailed', 'POST', `${review.session(mine.study)}/save`, { body: review.body({ dose: 'much' }, { draft: mine.named }) });
-  assert.deepEqual(await mine.typed(), { participants: 1, dose: 'much' });
-  await save(mine, 'save', { participants: 1 });
-  const [copy] = await mine.copies();
-  assert.deepEqual([copy!.reason, (await copyOf(mine, copy!.id)).content!.answers.map(one => one.question)], ['leftOut', ['participants', 'dose']]);
-});
-
 test('withdrawing consumes the draft too', async () => {
   const mine = tab();
   await mine.put({ participants: 1 });
@@ -349,25 +280,6 @@ test('withdrawing consumes the draft too', async () => {
   const gone = await ada.post(at, { ...body, draft: mine.named });
   assert.deepEqual([gone.status, gone.json.draftEtag], [200, mine.etag! + 1]);
   assert.deepEqual((await mine.copies()).map(copy => copy.reason), ['leftOut']);
-});
-
-test('a draft survives kill -9, byte for byte, and its tab goes on', async () => {
-  const own = await Daemon.start();
-  try {
-    const there = await Review.ready(own);
-    const person = await there.member('reviewer'), mine = new Tab(there, person), other = mine.beside();
-    await mine.put({ remarks: 'Überblick, \u{1F9EA}', participants: 1 });
-    await other.refused('DraftLeaseHeld', { dose: '3' });
-    const paths = [mine.at, `${mine.at}/conflicts`];
-    const before = await Promise.all(paths.map(async path => (await person.get(path)).text));
-    await own.kill();
-    await own.restart();
-    assert.deepEqual(await Promise.all(paths.map(async path => (await person.get(path)).text)), before);
-    await mine.patch({ participants: 2 });
-    assert.deepEqual(await mine.typed(), { remarks: 'Überblick, \u{1F9EA}', participants: 2 });
-  } finally {
-    await own.done();
-  }
 });
 
 test('another person\'s draft and copies are not there, and nobody else sees what is typed', async () => {

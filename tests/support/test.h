@@ -48,4 +48,11 @@ struct evd_test_random {
 };
 void evd_test_random_init(struct evd_test_random *random, uint64_t seed);
 
+/* Exhaustive loops do a fifth of their work under ASan, which is that much slower. Other profiles run them all. */
+#ifdef __SANITIZE_ADDRESS__
+enum { EVD_TEST_STRIDE = 5 };
+#else
+enum { EVD_TEST_STRIDE = 1 };
+#endif
+
 #endif

@@ -263,8 +263,10 @@ START_TEST(hostile_files_take_no_more_memory_than_their_bounds) {
         options.label_count = options.format == EVD_REFERENCE_RIS ? 3 : 0;
         evd_arena_init(&arena, SIZE_MAX);
         /* The arenas of a reading have their caps and no escape: passing one aborts. */
-        (void)reading_tell(&reading, repeated(&arena, files[i].before, files[i].text, 4000000 / strlen(files[i].text)),
-                           &options);
+        (void)reading_tell(
+            &reading,
+            repeated(&arena, files[i].before, files[i].text, 4000000 / EVD_TEST_STRIDE / strlen(files[i].text)),
+            &options);
         reading_done(&reading);
         evd_arena_done(&arena);
     }

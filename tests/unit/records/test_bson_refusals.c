@@ -425,7 +425,7 @@ START_TEST(a_changed_byte_does_no_harm) {
         struct evd_text bson = specimen_bson(records.items[i], i);
         char *bytes = evd_arena_copy(&arena, bson.bytes, bson.size_bytes);
         for (size_t at = 0; at < bson.size_bytes; at++)
-            for (size_t m = 0; m < sizeof masks; m++) {
+            for (size_t m = at % EVD_TEST_STRIDE; m < sizeof masks; m += EVD_TEST_STRIDE) {
                 bytes[at] = (char)((uint8_t)bytes[at] ^ masks[m]);
                 (void)is_corrupt_copy(records.items[i], (struct evd_text){bytes, bson.size_bytes});
                 bytes[at] = bson.bytes[at];

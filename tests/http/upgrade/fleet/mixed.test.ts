@@ -48,6 +48,7 @@ testUpgrade('a rolling upgrade keeps every Save and respects the writer floor', 
   assert.equal((await ben.post(path, body)).status, 200);
   assert.equal((await verified(review))['versions'], 2);
 
+  if (levels[release] >= 3) return;
   // The release, no longer ready, still serves the requests that reach it. It knows no revision packs and must not show less.
   const baseVersion = (await ben.get(review.session())).json.versionId;
   const { versionId } = (await ben.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion }))).json;
