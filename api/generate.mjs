@@ -292,6 +292,10 @@ function headerParameters() {
     name: 'Lock-Token', in: 'header', schema: { type: 'string' },
     description: "Commit only while this token holds the study's lock; otherwise `LockNotHeld`.",
   };
+  made.PreferEndMark = {
+    name: 'Prefer', in: 'header', schema: { type: 'string' },
+    description: '`end-mark`: append 32 bytes that show a 200 response to be whole. See `docs/operating/http.md`.',
+  };
   made.Prefer = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
     description: `\`wait=N\`: wait up to N seconds (at most ${tables.limits.waitSeconds}) for the operation to finish. Other preferences are ignored.`,
@@ -332,12 +336,16 @@ function pathParameter(name) {
   return pascal(name);
 }
 
+const isDownload = command =>
+  command.method === 'get' && (command.streamed || Boolean(command.contentType)) && !command.immutable && command.contentType !== 'text/event-stream';
+
 function headersOf(command) {
   const names = [];
   if (command.idempotencyKey) names.push('IdempotencyKey');
   if (command.writes && command.conditional) names.push('IfMatch', 'IfNoneThere');
   if (command.method === 'get' && command.contentType !== 'text/event-stream') names.push('IfNoneMatch');
   if (command.sendsFile) names.push('Range', 'IfRange');
+  if (isDownload(command)) names.push('PreferEndMark');
   if (command.fenceable) names.push('LockToken');
   if (command.beginsOperation) names.push('Prefer');
   return names;
@@ -362,6 +370,7 @@ function answerHeaders(command) {
   const headers = { 'X-Request-Id': ref('headers', 'RequestId'), 'Cache-Control': ref('headers', 'CacheControl') };
   if (command.conditional || !command.writes) headers.ETag = ref('headers', command.streamed ? 'ETagOfOnePiece' : 'ETag');
   if (command.method === 'get') headers['Read-Consistency'] = ref('headers', 'ReadConsistency');
+  if (isDownload(command)) headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
   if (command.path.includes('/exports/')) headers['As-Of'] = ref('headers', 'AsOf');
   if (command.idempotencyKey) headers['Idempotency-Replayed'] = ref('headers', 'IdempotencyReplayed');
   if (command.path === operationPath && command.method === 'get') headers['Retry-After'] = ref('headers', 'AskAgain');
@@ -479,7 +488,7 @@ function commonComponents() {
   headers.RetryAfter = { description: 'Seconds to wait. Present when `retryable` is true.', schema: { type: 'integer', minimum: 1 } };
   headers.AskAgain = { description: 'Seconds until the next poll. Present while the operation runs.', schema: { type: 'integer', minimum: 1 } };
   headers.Location = { description: 'The URL of the operation.', schema: { type: 'string' } };
-  headers.PreferenceApplied = { description: 'The applied `wait=N`, if the client sent `Prefer: wait`.', schema: { type: 'string' } };
+  headers.PreferenceApplied = { description: 'The applied `wait=N` or `end-mark`, if the client sent it in `Prefer`.', schema: { type: 'string' } };
   headers.WwwAuthenticate = { description: 'What is wrong with the token.', schema: { type: 'string' } };
   headers.Allow = { description: 'The methods the path takes.', schema: { type: 'string' } };
   responses.NotModified = { description: 'Not modified.', headers: { ETag: ref('headers', 'ETag'), 'X-Request-Id': ref('headers', 'RequestId') } };

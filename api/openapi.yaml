@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info:
   title: evidenced
-  version: 0.3.0
+  version: 0.4.0
   summary: The command service behind a collaborative systematic review.
   description: |-
     Reviewers extract data from studies into forms; administrators set up the project, its forms, stages and studies.
@@ -9389,6 +9389,7 @@ paths:
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/Range"
         - $ref: "#/components/parameters/IfRange"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The whole file.
@@ -9403,6 +9404,8 @@ paths:
                 type: string
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Accept-Ranges:
               description: "`bytes`."
               schema:
@@ -9435,6 +9438,8 @@ paths:
                 type: string
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Accept-Ranges:
               description: "`bytes`."
               schema:
@@ -9898,6 +9903,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -9910,6 +9916,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/x-research-info-systems:
               schema:
@@ -23659,6 +23667,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource.
@@ -23671,6 +23680,8 @@ paths:
               $ref: "#/components/headers/ETag"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
           content:
             image/svg+xml:
               schema:
@@ -23768,6 +23779,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource.
@@ -23780,6 +23792,8 @@ paths:
               $ref: "#/components/headers/ETag"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
           content:
             text/csv:
               schema:
@@ -26593,6 +26607,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -26605,6 +26620,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -26719,6 +26736,7 @@ paths:
             minimum: 1
             maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -26731,6 +26749,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -26874,6 +26894,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -26886,6 +26907,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27009,6 +27032,7 @@ paths:
             minimum: 1
             maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27021,6 +27045,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27167,6 +27193,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27179,6 +27206,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27299,6 +27328,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27311,6 +27341,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27402,6 +27434,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27414,6 +27447,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27500,6 +27535,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27512,6 +27548,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27602,6 +27640,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27614,6 +27653,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27738,6 +27779,7 @@ paths:
             minimum: 1
             maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27750,6 +27792,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27848,6 +27892,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27860,6 +27905,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -27977,6 +28024,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -27989,6 +28037,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28096,6 +28146,7 @@ paths:
             minimum: 1
             maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28108,6 +28159,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28223,6 +28276,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28235,6 +28289,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28349,6 +28405,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28361,6 +28418,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28480,6 +28539,7 @@ paths:
             minimum: 1
             maximum: 2
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28492,6 +28552,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28596,6 +28658,7 @@ paths:
             type: boolean
             default: false
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28608,6 +28671,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28703,6 +28768,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28715,6 +28781,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28802,6 +28870,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28814,6 +28883,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -28906,6 +28977,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -28918,6 +28990,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29012,6 +29086,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29024,6 +29099,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29117,6 +29194,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29129,6 +29207,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29223,6 +29303,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29235,6 +29316,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29321,6 +29404,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29333,6 +29417,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29417,6 +29503,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29429,6 +29516,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29533,6 +29622,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29545,6 +29635,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29642,6 +29734,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29654,6 +29747,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29756,6 +29851,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29768,6 +29864,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29881,6 +29979,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -29893,6 +29992,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -29996,6 +30097,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -30008,6 +30110,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -30117,6 +30221,7 @@ paths:
             type: string
             format: uuid
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -30129,6 +30234,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -30221,6 +30328,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -30233,6 +30341,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -30319,6 +30429,7 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -30331,6 +30442,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
@@ -30410,6 +30523,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
           description: The resource. Streamed; discard a truncated response.
@@ -30422,6 +30536,8 @@ paths:
               $ref: "#/components/headers/ETagOfOnePiece"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/x-ndjson:
               schema:
@@ -46494,6 +46610,12 @@ components:
         type: string
       description: "`wait=N`: wait up to N seconds (at most 30) for the operation to finish. Other preferences are ignored."
       example: wait=10
+    PreferEndMark:
+      name: Prefer
+      in: header
+      schema:
+        type: string
+      description: "`end-mark`: append 32 bytes that show a 200 response to be whole. See `docs/operating/http.md`."
     Profile:
       name: profile
       in: path
@@ -46829,7 +46951,7 @@ components:
       schema:
         type: string
     PreferenceApplied:
-      description: "The applied `wait=N`, if the client sent `Prefer: wait`."
+      description: The applied `wait=N` or `end-mark`, if the client sent it in `Prefer`.
       schema:
         type: string
     ReadConsistency:

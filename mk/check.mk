@@ -8,7 +8,7 @@ CHECK_STAGES   = programs check-client check-console check-upgrade check-program
                  arch-check format-check tools-check headers-check pure-check \
                  lint-cppcheck lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-unit@asan check-commands@asan
-FULL_STAGES    = check-unit check-console-full check-metafor check-kappa check-replay check-load peers-types \
+FULL_STAGES    = check-unit check-console-full check-caddy check-metafor check-kappa check-replay check-load peers-types \
                  check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
                  check-sim-chain-embedded check-sim-chain-mongodb \
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz

@@ -9,7 +9,7 @@ ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warn
 PDFJS         = node_modules/pdfjs-dist
 PDFJS_LICENSES = $(addprefix pdfjs-dist/,cmaps/LICENSE standard_fonts/LICENSE_FOXIT wasm/LICENSE_*JBIG2 wasm/LICENSE_*OPENJPEG)
 
-.PHONY: console console-if-possible console-types check-console check-console-full check-console-firefox guide-pictures
+.PHONY: console console-if-possible console-types check-console check-console-full check-console-firefox check-caddy guide-pictures
 
 ## make console         build the web console into web/dist
 console: $(CONSOLE)/index.html
@@ -41,12 +41,15 @@ console-types: client $(NPM_PACKAGES)
 # check-console: a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths
 # check-console-full: the longer browser stories
 # check-console-firefox: the main story in Firefox
+# check-caddy: downloads that break off behind Caddy
+check-caddy: CONSOLE_TESTS = $(wildcard tests/console/caddy/*.test.ts)
+check-caddy: CONSOLE_CHECK = $(BUILD)/console-caddy
 check-console-firefox: CONSOLE_TESTS = $(MAIN_STORY)
 check-console-firefox: CONSOLE_CHECK = $(BUILD)/console-firefox
 check-console-firefox: export CONSOLE_BROWSER = firefox
 check-console-full: CONSOLE_TESTS = $(wildcard tests/console/full/*.test.ts)
 check-console-full: CONSOLE_CHECK = $(BUILD)/console-full
-check-console check-console-full check-console-firefox: console $(PROGRAMS) $(NPM_PACKAGES)
+check-console check-console-full check-console-firefox check-caddy: console $(PROGRAMS) $(NPM_PACKAGES)
 	@rm -rf $(CONSOLE_CHECK)/tests
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests

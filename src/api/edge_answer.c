@@ -165,12 +165,12 @@ const char *evd_edge_content_type(const struct evd_command *command) {
 
 struct evd_edge_reply *evd_edge_call_reply(struct evd_edge_request *request) {
     const struct evd_call *call = &request->call;
-    if (call->download != NULL) return evd_edge_download_reply(request);
+    if (call->download != NULL) return evd_edge_mark_end(request, evd_edge_download_reply(request));
     if (call->outcome.code != EVD_OK) return evd_edge_problem(request, &call->outcome, 0);
     bool is_view = call->command->commit == EVD_COMMIT_READ;
     struct evd_edge_reply *reply = is_view ? view_reply(request) : receipt_reply(request);
     reply->response.content_type = evd_edge_content_type(call->command);
-    return reply;
+    return is_view ? evd_edge_mark_end(request, reply) : reply;
 }
 
 void evd_edge_note(struct evd_edge_request *request) {

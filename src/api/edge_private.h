@@ -8,6 +8,7 @@
 
 #include "evidenced/api/edge.h"
 #include "evidenced/api/router.h"
+#include "evidenced/base/end_mark.h"
 #include "evidenced/effects/ticket.h"
 #include "evidenced/runtime/operations.h"
 #include "networks.h"
@@ -15,7 +16,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-enum { EVD_EDGE_LIST_MOST = 64, EVD_EDGE_LOOPBACKS = 2, EVD_EDGE_HEADERS = 14 };
+enum { EVD_EDGE_LIST_MOST = 64, EVD_EDGE_LOOPBACKS = 2, EVD_EDGE_HEADERS = 15 };
 
 struct evd_edge_at {
     struct evd_edge *edge;
@@ -81,6 +82,8 @@ struct evd_edge_request {
     int64_t answered_us; /* then */
     enum evd_outcome_code outcome;
     size_t body_bytes;
+    bool has_end_mark;
+    char end_mark[EVD_END_MARK_BYTES + 1];
 };
 
 /* An answer being put together, in the exchange's arena. */
@@ -229,6 +232,9 @@ void evd_edge_leave_with(struct evd_edge_request *request,
 /** A run of a streamed view is done: begin the answer, go on with it, or end it. */
 void evd_edge_stream_run_done(struct evd_edge_request *request);
 
+/** Applies `Prefer: end-mark` to a view's complete reply, or to the head of a streamed one. Returns `reply`. */
+struct evd_edge_reply *evd_edge_mark_end(struct evd_edge_request *request, struct evd_edge_reply *reply);
+
 /** The next piece is wanted. */
 void evd_edge_stream_more(struct evd_edge_request *request);
 
@@ -261,6 +267,9 @@ bool evd_edge_endless_continues(const struct evd_edge_request *request);
 void evd_edge_endless_pause(struct evd_edge_request *request);
 
 /* edge_wait.c */
+
+/** Does the Prefer header list this preference, which takes no value? */
+bool evd_edge_prefers(const struct evd_edge_request *request, struct evd_text name);
 
 /** Note how long the caller prefers to wait for the operation the call begins. Whatever cannot be understood of it is
  * ignored. */

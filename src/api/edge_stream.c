@@ -11,6 +11,7 @@
  */
 #include "edge_private.h"
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/runtime/runtime.h"
 
@@ -26,7 +27,34 @@ static void run_again(struct evd_task *task) {
     evd_runtime_run_again(atomic_load(&edge->runtime), &request->call);
 }
 
+static struct evd_text end_mark_after(struct evd_edge_request *request, size_t size_bytes) {
+    evd_end_mark_format(size_bytes, request->end_mark);
+    return (struct evd_text){request->end_mark, EVD_END_MARK_BYTES};
+}
+
+/* A range states its size, and a cache could give an immutable response to a client that did not ask for the mark. */
+struct evd_edge_reply *evd_edge_mark_end(struct evd_edge_request *request, struct evd_edge_reply *reply) {
+    const struct evd_command *command = request->call.command;
+    struct evd_http_response *response = &reply->response;
+    request->has_end_mark = response->status == 200 && !command->endless && !command->immutable &&
+                            evd_edge_prefers(request, EVD_TEXT(EVD_END_MARK_PREFERENCE));
+    if (!request->has_end_mark) return reply;
+    evd_edge_reply_header(reply, "Preference-Applied", EVD_TEXT(EVD_END_MARK_PREFERENCE));
+    if (response->stream_bytes > 0) response->stream_bytes += EVD_END_MARK_BYTES;
+    if (request->call.stream.more) return reply;
+    struct evd_buffer body;
+    evd_buffer_init(&body, &request->exchange->arena, response->body.size_bytes + EVD_END_MARK_BYTES);
+    evd_buffer_add_text(&body, response->body);
+    evd_buffer_add_text(&body, end_mark_after(request, response->body.size_bytes));
+    response->body = evd_buffer_text(&body);
+    return reply;
+}
+
 void evd_edge_stream_more(struct evd_edge_request *request) {
+    if (request->has_end_mark && !request->call.stream.more) {
+        evd_http_exchange_give(request->exchange, end_mark_after(request, request->body_bytes), true);
+        return;
+    }
     request->task.run = run_again;
     if (request->call.command->endless)
         evd_edge_endless_pause(request);
@@ -42,10 +70,10 @@ struct beginning {
 static void make_head(void *self) {
     struct beginning *beginning = self;
     if (beginning->request->call.download != NULL) {
-        beginning->reply = evd_edge_download_reply(beginning->request);
+        beginning->reply = evd_edge_mark_end(beginning->request, evd_edge_download_reply(beginning->request));
         return;
     }
-    beginning->reply = evd_edge_reply_new(beginning->request, 200);
+    beginning->reply = evd_edge_mark_end(beginning->request, evd_edge_reply_new(beginning->request, 200));
     evd_edge_reply_header(beginning->reply, "Cache-Control", EVD_TEXT("no-store"));
     evd_edge_consistency_headers(beginning->request, beginning->reply);
     if (beginning->request->call.command->endless)
@@ -84,7 +112,7 @@ static void go_on(struct evd_edge_request *request) {
     if (refused)
         evd_http_exchange_cut(request->exchange);
     else
-        evd_http_exchange_give(request->exchange, call->receipt, last);
+        evd_http_exchange_give(request->exchange, call->receipt, last && !request->has_end_mark);
 }
 
 void evd_edge_stream_run_done(struct evd_edge_request *request) {

@@ -46,6 +46,13 @@ static struct evd_text value_of(struct evd_text preference, struct evd_text name
     return quoted ? (struct evd_text){value.bytes + 1, value.size_bytes - 2} : value;
 }
 
+bool evd_edge_prefers(const struct evd_edge_request *request, struct evd_text name) {
+    struct evd_text list = evd_http_exchange_header(request->exchange, "Prefer");
+    while (list.size_bytes > 0)
+        if (evd_text_equal_ignoring_case(next_preference(&list), name)) return true;
+    return false;
+}
+
 void evd_edge_take_wait(struct evd_edge_request *request) {
     struct evd_text list = evd_http_exchange_header(request->exchange, "Prefer"), value = {NULL, 0};
     uint64_t seconds = 0;

@@ -2,6 +2,7 @@
 
 #include "wire.h"
 
+#include "download.h"
 #include "interrupt.h"
 #include "progress.h"
 
@@ -24,6 +25,7 @@ struct exchange {
     struct evd_ctl_answer *answer;
     size_t capacity_bytes;
     off_t sent_bytes;
+    struct evd_ctl_download download;
     bool is_delivered, is_too_long, has_failed; /* the sink or the file */
     bool is_set;                                /* all options were taken */
     struct curl_slist *headers;
@@ -86,16 +88,33 @@ static bool keep(struct exchange *exchange, const char *bytes, size_t size_bytes
     return true;
 }
 
+static const char *response_header(const struct exchange *exchange, const char *name) {
+    struct curl_header *header;
+    return curl_easy_header(exchange->wire->handle, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK ? header->value
+                                                                                                     : "";
+}
+
+/* The checks of the body; NULL unless it goes to the sink. */
+static struct evd_ctl_download *download_of(struct exchange *exchange) {
+    long status = 0;
+    (void)curl_easy_getinfo(exchange->wire->handle, CURLINFO_RESPONSE_CODE, &status);
+    if (exchange->call->sink == NULL || status < 200 || status > 299) return NULL;
+    if (exchange->download.sink != NULL) return &exchange->download;
+    bool is_marked = strcmp(response_header(exchange, "Preference-Applied"), EVD_END_MARK_PREFERENCE) == 0;
+    bool is_file = response_header(exchange, "Content-Disposition")[0] != '\0';
+    evd_ctl_download_init(&exchange->download, exchange->call->sink, is_marked,
+                          is_file ? response_header(exchange, "ETag") : "");
+    return &exchange->download;
+}
+
 static size_t on_body(char *bytes, size_t one, size_t count, void *self) {
     struct exchange *exchange = self;
-    const struct evd_ctl_sink *sink = exchange->call->sink;
-    long status = 0;
+    struct evd_ctl_download *download = download_of(exchange);
     size_t size_bytes = one * count;
-    (void)curl_easy_getinfo(exchange->wire->handle, CURLINFO_RESPONSE_CODE, &status);
-    if (sink == NULL || status < 200 || status > 299) return keep(exchange, bytes, size_bytes) ? size_bytes : 0;
+    if (download == NULL) return keep(exchange, bytes, size_bytes) ? size_bytes : 0;
     if (size_bytes == 0) return 0;
     exchange->is_delivered = true;
-    exchange->has_failed = !sink->take(sink->self, bytes, size_bytes);
+    exchange->has_failed = !evd_ctl_download_add(download, bytes, size_bytes);
     return exchange->has_failed ? 0 : size_bytes;
 }
 
@@ -151,6 +170,7 @@ static void add_headers(struct exchange *exchange) {
         (void)snprintf(line, sizeof line, "Idempotency-Key: %s", call->key);
         add_header(exchange, line);
     }
+    if (call->sink != NULL) add_header(exchange, "Prefer: " EVD_END_MARK_PREFERENCE);
     if (call->prefer_wait_s > 0) {
         (void)snprintf(line, sizeof line, "Prefer: wait=%u", call->prefer_wait_s);
         add_header(exchange, line);
@@ -259,11 +279,20 @@ static void read_answer(struct exchange *exchange) {
         answer->json = json_loadb(answer->body, answer->body_bytes, JSON_REJECT_DUPLICATES, NULL);
 }
 
+static CURLcode check_download(struct exchange *exchange) {
+    const struct evd_ctl_download *download = download_of(exchange);
+    const char *fault = download == NULL ? NULL : evd_ctl_download_fault(download);
+    if (fault == NULL) return CURLE_OK;
+    (void)snprintf(exchange->error, sizeof exchange->error, "%s", fault);
+    return CURLE_PARTIAL_FILE;
+}
+
 void evd_ctl_wire_ask(struct evd_ctl_wire *wire, const struct evd_ctl_call *call, struct evd_ctl_answer *ret_answer) {
     struct exchange exchange = {.wire = wire, .call = call, .answer = ret_answer, .is_set = true};
     *ret_answer = (struct evd_ctl_answer){.retry_after_s = -1};
     set_up(&exchange);
     CURLcode code = exchange.is_set ? curl_easy_perform(wire->handle) : CURLE_OUT_OF_MEMORY;
+    if (code == CURLE_OK) code = check_download(&exchange);
     ret_answer->trouble = trouble_of(&exchange, code);
     if (ret_answer->trouble == EVD_CTL_NO_TROUBLE)
         read_answer(&exchange);

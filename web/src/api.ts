@@ -1,5 +1,6 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
+import { wholeBlob } from '@evidenced/client';
 import { sentenceOf } from './refusals';
 
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
@@ -98,9 +99,7 @@ export class ProjectApi {
 
   /** Rejects if the download is cut off. */
   async file<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>): Promise<Blob> {
-    return new Response(
-      ok(await this.client.exports.open(this.#template(path), this.#request(ids, { query }))).body,
-    ).blob();
+    return wholeBlob(ok(await this.client.exports.open(this.#template(path), this.#request(ids, { query }))).body);
   }
 
   async questions(form: string, formVersion: number): Promise<Schemas['Question'][]> {

@@ -1,5 +1,6 @@
 // Exports: long answers, piece by piece as they come.
 import { attempt, type Patience } from './attempts.js';
+import { checkedBody, PREFER_END_MARK } from './downloads.js';
 import type { OperationOf, PathOf, ProblemOf, RequestOf } from './types.js';
 import { answerOf, lostBy, pathOf, type Exchange, type Sent, type Wire } from './wire.js';
 
@@ -29,13 +30,13 @@ export class Exports {
       try {
         const response = await this.#wire.open(sent, signal);
         if (response.status !== 200 || isPage(response)) return { lost: false, answer: await answerOf(response) };
-        body = response.body;
+        body = checkedBody(response);
         return { lost: false, answer: { status: 200, headers: response.headers, text: '', json: null, problem: null } };
       } catch (cause) {
         return lostBy(cause);
       }
     };
-    const fate = await attempt(this.#wire, { method: 'GET', path: pathOf(template, path, query) }, patience, begin);
+    const fate = await attempt(this.#wire, { method: 'GET', path: pathOf(template, path, query), headers: PREFER_END_MARK }, patience, begin);
     switch (fate.kind) {
       case 'success': return { outcome: 'Done', contentType: fate.answer.headers.get('content-type') ?? '', body: body! };
       case 'refused': return { ...fate.problem, retryAfterMs: fate.retryAfterMs } as never;

@@ -1,6 +1,7 @@
 // A study's reports and supplements, and matching a folder of them to studies.
 import { attempt, type Fate, type Patience } from './attempts.js';
 import type { CommandOptions, Commands, Result } from './commands.js';
+import { checkedBody, PREFER_END_MARK, wholeBlob } from './downloads.js';
 import type { ExportResult } from './exports.js';
 import type { ReadResult, Reads } from './reads.js';
 import type { AnyProblem, Schemas } from './types.js';
@@ -66,14 +67,14 @@ export class Files {
         const response = await this.#wire.open(sent, signal);
         const { ok, status, headers } = response;
         if (!ok || !headers.has('content-disposition')) return { lost: false, answer: await answerOf(response) };
-        bytes = new Uint8Array(await response.arrayBuffer());
+        bytes = new Uint8Array(await (await wholeBlob(checkedBody(response))).arrayBuffer());
         return { lost: false, answer: { status, headers, text: '', json: null, problem: null } };
       } catch (cause) {
         return lostBy(cause);
       }
     };
     const path = pathOf('/v1/projects/{project}/files/{file}', { project, file });
-    const headers: Record<string, string> = range === undefined ? {} : { Range: `bytes=${range.start}-${range.end - 1}` };
+    const headers = { ...PREFER_END_MARK, ...(range && { Range: `bytes=${range.start}-${range.end - 1}` }) };
     const fate = await attempt(this.#wire, { method: 'GET', path, headers }, options, exchange);
     if (fate.kind !== 'success') return failureOf(fate);
     const total = fate.answer.headers.get('content-range')?.split('/')[1];

@@ -22,6 +22,7 @@ export { Notices } from './notices.js';
 export { People } from './people.js';
 export { Account } from './account.js';
 export { SignIn, SignInRefused } from './sign-in.js';
+export { IncompleteDownload, wholeBlob } from './downloads.js';
 export { Exports, type Exported, type ExportResult } from './exports.js';
 export { Files, type ByteRange, type Downloaded, type UploadOptions } from './files.js';
 export { Operations, type ImportOptions, type LoadOptions, type OperationResult, type OperationView } from './operations.js';

@@ -5,6 +5,7 @@ import { loadPdfBundle } from '../viewer/load';
 import { isUnreadablePdf } from '../viewer/unreadable';
 import { cluesOf, weigh, type Candidate, type Clues } from './clues';
 import type { FolderFile } from './folder';
+import { sha256Of } from './transfer';
 
 export type Row = FolderFile & {
   sha256?: string;
@@ -25,8 +26,7 @@ type Job = { api: ProjectApi; signal: AbortSignal; onProgress: (progress: Progre
 /** Browsers offer no digest on a page without HTTPS. Attached files are then sent again, which changes nothing. */
 async function digestOf(file: File): Promise<string | undefined> {
   if (!isSecureContext) return undefined;
-  const digest = await crypto.subtle.digest('SHA-256', await file.arrayBuffer());
-  return Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return sha256Of(await file.arrayBuffer());
 }
 
 /** A file that cannot be read does not stop the others. */

@@ -1,5 +1,5 @@
 // Listing, reading and attaching a study's files.
-import type { Schemas } from '@evidenced/client';
+import { IncompleteDownload, type Schemas } from '@evidenced/client';
 import { ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
 import { useRead } from '../ui/query';
@@ -20,14 +20,25 @@ export function sizeText(bytes: number): string {
 }
 
 const PART_BYTES = 2 * 1024 * 1024;
+const RETRY_MS = 10_000;
+
+export async function sha256Of(bytes: BufferSource): Promise<string> {
+  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
 
 /** In parts, so that on a slow connection no request times out and a retry repeats little. */
 export async function readFile(api: ProjectApi, file: Schemas['FileView'], signal?: AbortSignal) {
   const bytes = new Uint8Array(file.sizeBytes);
   for (let start = 0; start < bytes.length; start += PART_BYTES) {
     const range = { start, end: Math.min(start + PART_BYTES, bytes.length) };
-    bytes.set(ok(await api.client.files.get(api.project, file.id, { range, signal })).bytes, start);
+    const part = await api.client.files.get(api.project, file.id, { range, signal, patienceMs: RETRY_MS });
+    if (part.outcome === 'Unanswered' && part.cause instanceof IncompleteDownload) throw part.cause;
+    bytes.set(ok(part).bytes, start);
   }
+  // Browsers hash only on HTTPS and localhost. The client has checked each part's size in any case.
+  if (isSecureContext && (await sha256Of(bytes)) !== file.sha256)
+    throw new Error(`${file.name} is damaged. If trying again does not help, attach the file again.`);
   return bytes;
 }
 
