@@ -32216,6 +32216,21 @@ components:
           items:
             $ref: "#/components/schemas/RowReceipt"
           description: One entry for each row, in the request's order.
+    BenefitDirection:
+      type: string
+      description: Whether lower or higher values of an outcome are better.
+      enum:
+        - lower
+        - higher
+    BenefitDirectionOrNull:
+      type:
+        - string
+        - "null"
+      description: Whether lower or higher values of an outcome are better.
+      enum:
+        - lower
+        - higher
+        - null
     BlindedProgress:
       type: object
       description: Screening totals that do not depend on how anyone voted.
@@ -35213,6 +35228,9 @@ components:
         - `measureOutsideArm`: This must be asked for each arm: repeat it under the question that lists the arms.
         - `measureTargetNotArm`: This must refer to the question that lists the arms.
         - `measureWithoutMean`: A standard deviation or standard error needs a question for the mean beside it.
+        - `measureOutsideOutcome`: This must be asked for each outcome: repeat it under the question that lists the outcomes.
+        - `measureAlone`: This needs a question beside it for the number that it belongs to, such as the estimate or the median.
+        - `measureOptionUnknown`: The effect table cannot read this option. Remove it, and ask for details in another question.
         - `measureRepeated`: Another question beside this one measures the same.
         - `biasApart`: All risk-of-bias judgements of a form must repeat together, or not at all.
         - `unknownJudgement`: A risk-of-bias option is Low, Some concerns, Unclear, Moderate, High, Serious, Critical or No information.
@@ -35385,6 +35403,9 @@ components:
         - measureOutsideArm
         - measureTargetNotArm
         - measureWithoutMean
+        - measureOutsideOutcome
+        - measureAlone
+        - measureOptionUnknown
         - measureRepeated
         - biasApart
         - unknownJudgement
@@ -38407,6 +38428,63 @@ components:
           format: int64
           minimum: 0
           description: How many there are.
+    ListedOutcome:
+      type: object
+      description: One of the review's outcomes. Its name is the label of its option.
+      required:
+        - type
+      properties:
+        type:
+          $ref: "#/components/schemas/OutcomeFormat"
+          description: How papers usually report it. A reviewer may choose another format.
+        unit:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its unit or scale.
+        direction:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: Which values are better.
+        times:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Its usual time points.
+    ListedOutcomeInputOrNull:
+      type:
+        - object
+        - "null"
+      description: One of the review's outcomes. Its name is the label of its option.
+      required:
+        - type
+      properties:
+        type:
+          $ref: "#/components/schemas/OutcomeFormat"
+          description: How papers usually report it. A reviewer may choose another format.
+        unit:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its unit or scale.
+        direction:
+          $ref: "#/components/schemas/BenefitDirectionOrNull"
+          description: Which values are better.
+        times:
+          type:
+            - array
+            - "null"
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Its usual time points.
+      additionalProperties: false
     LockHeld:
       type: object
       description: The study is locked. Another holder has the study's lock.
@@ -38939,7 +39017,7 @@ components:
           description: Whether the token allows CreateProject.
     Measure:
       type: string
-      description: What a question measures.
+      description: What a question measures. A client may ignore a value that it does not know.
       enum:
         - arm
         - control
@@ -38952,11 +39030,41 @@ components:
         - se
         - biasDomain
         - biasOverall
+        - design
+        - clusterSize
+        - icc
+        - listedOutcome
+        - format
+        - scale
+        - direction
+        - score
+        - estimateType
+        - ciLevel
+        - treatment
+        - comparator
+        - subgroup
+        - notReported
+        - cases
+        - eventCount
+        - personTime
+        - estimate
+        - ciLower
+        - ciUpper
+        - median
+        - q1
+        - q3
+        - minimum
+        - maximum
+        - correlation
+        - truePositives
+        - falsePositives
+        - falseNegatives
+        - trueNegatives
     MeasureOrNull:
       type:
         - string
         - "null"
-      description: What a question measures.
+      description: What a question measures. A client may ignore a value that it does not know.
       enum:
         - arm
         - control
@@ -38969,6 +39077,36 @@ components:
         - se
         - biasDomain
         - biasOverall
+        - design
+        - clusterSize
+        - icc
+        - listedOutcome
+        - format
+        - scale
+        - direction
+        - score
+        - estimateType
+        - ciLevel
+        - treatment
+        - comparator
+        - subgroup
+        - notReported
+        - cases
+        - eventCount
+        - personTime
+        - estimate
+        - ciLower
+        - ciUpper
+        - median
+        - q1
+        - q3
+        - minimum
+        - maximum
+        - correlation
+        - truePositives
+        - falsePositives
+        - falseNegatives
+        - trueNegatives
         - null
     MemberBaseOrNull:
       type:
@@ -40102,6 +40240,21 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: OutOfMemory
           retryable: true
+    OutcomeFormat:
+      type: string
+      description: The numbers in which an outcome is reported.
+      enum:
+        - events
+        - meanSd
+        - meanSe
+        - meanCi
+        - median
+        - rate
+        - estimate
+        - proportion
+        - incidence
+        - correlation
+        - diagnostic
     OutcomePage:
       type: object
       description: One page of an outcome's history.
@@ -41539,7 +41692,7 @@ components:
         measures:
           $ref: "#/components/schemas/Measure"
           description: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest
-            published version, and applies to earlier answers too.
+            published version that has the question, and applies to earlier answers too.
     QuestionChange:
       type: object
       description: One question that differs.
@@ -41680,7 +41833,7 @@ components:
         measures:
           $ref: "#/components/schemas/MeasureOrNull"
           description: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest
-            published version, and applies to earlier answers too.
+            published version that has the question, and applies to earlier answers too.
       additionalProperties: false
     QuestionKind:
       type: string
@@ -41713,6 +41866,9 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The display text.
+        outcome:
+          $ref: "#/components/schemas/ListedOutcome"
+          description: Makes the option one of the review's outcomes. Read only where the question measures `listedOutcome`.
     QuestionOptionInput:
       type: object
       description: The selectable options.
@@ -41730,6 +41886,9 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The display text.
+        outcome:
+          $ref: "#/components/schemas/ListedOutcomeInputOrNull"
+          description: Makes the option one of the review's outcomes. Read only where the question measures `listedOutcome`.
       additionalProperties: false
     QuestionParent:
       type: object

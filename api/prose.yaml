@@ -202,7 +202,7 @@ members:
   kind: The question kind.
   label: The display text.
   matched: Rows that matched an existing study.
-  measures: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest published version, and applies to earlier answers too.
+  measures: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest published version that has the question, and applies to earlier answers too.
   max: The maximum, formatted as an answer.
   maxLength: Maximum length of a text answer, in characters.
   members: All reviewers' entries. Omitted unless the caller may see others' work.
@@ -324,7 +324,9 @@ enums:
   copy_state: The state of a conflict copy.
   pool_state: "A study's state in a stage's pool: no saved work, vote, claim or draft of the caller (`untouched`), some (`inProgress`), the target is met (`ready`). For a blinded reviewer it depends on the number of votes alone."
   question_kind: How a question is answered.
-  measure: What a question measures.
+  measure: What a question measures. A client may ignore a value that it does not know.
+  outcome_format: The numbers in which an outcome is reported.
+  benefit_direction: Whether lower or higher values of an outcome are better.
   role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` resolves queries on gold, `observer` reads. A person may have several."
   row_result: A row's result.
   session_state: The state of a session.

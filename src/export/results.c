@@ -13,11 +13,11 @@ static const struct evd_result_format *format_of(const struct evd_export_stream 
 }
 
 /* The snapshot at the cut of each study's gold; nil where there was none. */
-static evd_uuid *read_snapshot_ids(struct evd_call *call, const evd_uuid *studies, size_t count) {
+static evd_uuid *read_snapshot_ids(struct evd_call *call, evd_uuid form, const evd_uuid *studies, size_t count) {
     const struct evd_gold_head **heads = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_gold_head *, count);
     evd_uuid *ids = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
     for (size_t i = 0; i < count; i++)
-        EVD_WANT(call, GOLD_HEAD, evd_task_id(studies[i], call->ids.form), &heads[i]);
+        EVD_WANT(call, GOLD_HEAD, evd_task_id(studies[i], form), &heads[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
         if (heads[i] == NULL) continue;
@@ -27,16 +27,17 @@ static evd_uuid *read_snapshot_ids(struct evd_call *call, const evd_uuid *studie
     return ids;
 }
 
-static void read_labels(struct evd_call *call, const struct evd_results *results, struct evd_results_page *page) {
+static void read_labels(struct evd_call *call, evd_uuid form, const struct evd_results *results,
+                        struct evd_results_page *page) {
     struct evd_arena *arena = evd_call_arena(call);
     page->labels = evd_study_labels_read(call, &results->labels);
     evd_uuid *studies = EVD_NEW_ARRAY(arena, evd_uuid, page->labels.count);
     for (size_t i = 0; i < page->labels.count; i++)
         studies[i] = page->labels.items[i].study->base.id;
-    const evd_uuid *snapshots = read_snapshot_ids(call, studies, page->labels.count);
+    const evd_uuid *snapshots = read_snapshot_ids(call, form, studies, page->labels.count);
     for (size_t i = 0; i < page->labels.count; i++) {
         struct evd_label_candidate *each = &page->labels.items[i];
-        enum evd_position position = evd_position_for_form(page->labels.workflow, call->ids.form, &each->facts, arena);
+        enum evd_position position = evd_position_for_form(page->labels.workflow, form, &each->facts, arena);
         if (evd_position_counts(position)) each->tag |= IN_FORM;
         if (!evd_uuid_is_nil(snapshots[i])) each->tag |= position == EVD_POSITION_LINKED ? LINKED : HAS_GOLD;
     }
@@ -44,22 +45,24 @@ static void read_labels(struct evd_call *call, const struct evd_results *results
 
 static void read_studies(struct evd_call *call, const struct evd_export *export, const struct evd_results *results) {
     struct evd_export_page *sessions = call->state;
+    evd_uuid form = export->part->form;
     size_t left = results->labels.count - results->next, most = export->open.item > 0 ? 1 : call->page.limit;
     size_t end = sessions->results->end = results->next + (left < most ? left : most);
     evd_uuid *studies = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, most);
     for (size_t i = results->next; i < end; i++)
         if (results->labels.items[i].tag == EXPORTED) studies[sessions->count++] = results->labels.items[i].id;
-    const evd_uuid *snapshots = read_snapshot_ids(call, studies, sessions->count);
+    const evd_uuid *snapshots = read_snapshot_ids(call, form, studies, sessions->count);
     sessions->entries = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_export_entry, sessions->count);
     for (size_t i = 0; i < sessions->count; i++)
         sessions->entries[i] = (struct evd_export_entry){
-            .study_id = studies[i], .session_id = evd_task_id(studies[i], call->ids.form), .version_id = snapshots[i]};
+            .study_id = studies[i], .session_id = evd_task_id(studies[i], form), .version_id = snapshots[i]};
     evd_export_read_entries(call, export);
 }
 
 void evd_results_read(struct evd_call *call, const struct evd_export_stream *stream) {
     const struct evd_results *results = stream->part.results;
     const struct evd_export *export = stream->part.sessions;
+    evd_uuid form = stream->part.form;
     if (results == NULL) {
         evd_export_read(call, stream);
         return;
@@ -67,7 +70,7 @@ void evd_results_read(struct evd_call *call, const struct evd_export_stream *str
     struct evd_export_page *sessions = EVD_CALL_STATE(call, evd_export_page);
     struct evd_results_page *page = sessions->results = EVD_NEW(evd_call_arena(call), struct evd_results_page);
     if (export->published_seq == 0) return;
-    evd_reader_want_definition(call, evd_form_version_id(call->ids.project, call->ids.form, export->published_seq),
+    evd_reader_want_definition(call, evd_form_version_id(call->ids.project, form, export->published_seq),
                                &page->definition);
     evd_reader_fetch(call);
     sessions->corrupt = page->definition == NULL;
@@ -77,7 +80,7 @@ void evd_results_read(struct evd_call *call, const struct evd_export_stream *str
     if (results->labels.is_complete)
         read_studies(call, export, results);
     else
-        read_labels(call, results, page);
+        read_labels(call, form, results, page);
 }
 
 static struct evd_outcome not_found(const char *detail) {
@@ -161,6 +164,7 @@ bool evd_results_write(struct evd_call *call, struct evd_export_stream *stream, 
         evd_study_labels_add(&part->results->labels, &page->labels, &stream->part_arena);
         return true;
     }
+    page->stream = stream;
     page->results = part->results;
     page->arena = evd_call_arena(call);
     page->file_arena = &stream->part_arena;

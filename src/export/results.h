@@ -37,6 +37,7 @@ struct evd_results_page {
     struct evd_label_page labels;
     size_t end; /* of the studies to write, among the labels */
     /* Set for writing. */
+    struct evd_export_stream *stream;
     struct evd_results *results;
     struct evd_arena *arena, *file_arena;
     struct evd_sheet_writer writer;
@@ -56,6 +57,10 @@ struct evd_result_format {
  * piece is called again in the next run, where this passes over the rows that were sent.
  */
 bool evd_results_next_row(struct evd_results_page *page);
+
+/** The study's rows of left-out.csv, in the page's arena. Returns their number. */
+size_t evd_results_omissions(struct evd_results_page *page, const struct evd_result_study *study,
+                             struct evd_omission **ret_omissions);
 
 void evd_results_read(struct evd_call *call, const struct evd_export_stream *stream);
 struct evd_outcome evd_results_refuse(struct evd_call *call, struct evd_export_stream *stream);

@@ -72,24 +72,34 @@ static void write_omission(struct evd_results_page *page, const struct evd_label
     evd_sheet_end_row(&page->writer);
 }
 
-static void left_out_rows(struct evd_results_page *page, const struct evd_result_study *study) {
+size_t evd_results_omissions(struct evd_results_page *page, const struct evd_result_study *study,
+                             struct evd_omission **ret_omissions) {
     bool has_effects = page->effect_form.has_results, has_judgements = page->bias_form.count > 0;
     if (study->reason != EVD_NOT_OMITTED) {
-        if (study->entry == NULL || has_effects || has_judgements)
-            write_omission(page, study->labelled, (struct evd_omission){.reason = study->reason});
-        return;
+        *ret_omissions = EVD_NEW(page->arena, struct evd_omission);
+        (*ret_omissions)->reason = study->reason;
+        return study->entry == NULL || has_effects || has_judgements;
     }
-    if (has_effects) {
-        struct evd_effect_table table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
-        for (size_t i = 0; i < table.omission_count; i++)
-            write_omission(page, study->labelled, table.omissions[i]);
-    }
+    struct evd_effect_table table = {0};
+    if (has_effects) table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
     struct evd_bias_row *rows = NULL;
-    size_t count = has_judgements ? evd_bias_rows(&page->bias_form, &study->elements, page->arena, &rows) : 0;
-    for (size_t i = 0; i < count; i++) {
-        struct evd_omission omission = {.reason = EVD_OMITTED_NO_JUDGEMENT, .subject.outcome = rows[i].name};
-        if (!rows[i].is_complete) write_omission(page, study->labelled, omission);
-    }
+    size_t row_count = has_judgements ? evd_bias_rows(&page->bias_form, &study->elements, page->arena, &rows) : 0;
+    struct evd_omission *omissions = EVD_NEW_ARRAY(page->arena, struct evd_omission, table.omission_count + row_count);
+    size_t count = 0;
+    for (; count < table.omission_count; count++)
+        omissions[count] = table.omissions[count];
+    for (size_t i = 0; i < row_count; i++)
+        if (!rows[i].is_complete)
+            omissions[count++] =
+                (struct evd_omission){.reason = EVD_OMITTED_NO_JUDGEMENT, .subject.outcome = rows[i].name};
+    *ret_omissions = omissions;
+    return count;
+}
+
+static void left_out_rows(struct evd_results_page *page, const struct evd_result_study *study) {
+    struct evd_omission *omissions = NULL;
+    for (size_t i = 0, count = evd_results_omissions(page, study, &omissions); i < count; i++)
+        write_omission(page, study->labelled, omissions[i]);
 }
 
 EVD_RESULT_SOURCE(left_out, .header = left_out_header, .study = left_out_rows);

@@ -9,6 +9,7 @@ import { TEMPLATES } from '../../web/src/templates/index.js';
 import { parseRecords } from '../http/support/csv.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve, reconcile, start, taskPath } from '../http/support/gold.js';
+import { CONTINUOUS, DICHOTOMOUS } from '../http/support/released-templates.js';
 import { cells, complete, exported, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { verified } from '../http/support/upgrade.js';
@@ -28,7 +29,7 @@ async function extract(t: TestContext, template: string, studies: Study[]): Prom
   const daemon = await Daemon.start();
   t.after(() => daemon.done());
   const review = await Review.create(daemon), pair = [await review.member('reviewer'), await review.member('reviewer')];
-  await review.addForm({ target: 2 }, TEMPLATES.find(({ name }) => name === template)!.definition.questions);
+  await review.addForm({ target: 2 }, [...TEMPLATES, DICHOTOMOUS, CONTINUOUS].find(({ name }) => name === template)!.definition.questions);
   await review.addStudies(studies.map(({ authors, year }, at) => ({ customId: `${at}`, authors, year })));
   const truths = new Map<string, number>();
   for (const [at, { tree }] of studies.entries())

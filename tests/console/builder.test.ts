@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { taskPath } from '../http/support/gold.js';
+import { DICHOTOMOUS } from '../http/support/released-templates.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { attach, audit, click, closeTab, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
@@ -120,7 +121,8 @@ async function tryTemplate() {
   await visit(page, 'Forms and criteria');
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Events');
-  await page.getByLabel('Dichotomous outcomes').check();
+  await page.getByLabel('A file').check();
+  await page.getByLabel('Form file').setInputFiles({ name: 'form.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(DICHOTOMOUS.definition)) });
   await click(page, 'Create the form');
   await page.getByRole('button', { name: '5. Participants with the event' }).click();
   assert.equal(await page.getByLabel('This question measures').inputValue(), 'events');

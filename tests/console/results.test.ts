@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { TEMPLATES } from '../../web/src/templates/index.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
+import { DICHOTOMOUS } from '../http/support/released-templates.js';
 import { complete, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { audit, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
@@ -13,7 +14,7 @@ test('every template can be published, and a form of two of them shows its resul
   t.after(() => Promise.all([browser.close(), daemon.done()]));
   const review = await Review.create(daemon), other = await Review.create(daemon), ada = await review.member('reviewer');
   for (const { definition } of TEMPLATES) await other.addForm({ target: 2 }, definition.questions);
-  const asked = TEMPLATES.filter(({ name }) => /^Dichotomous|: randomised/.test(name)).flatMap(({ definition }) => definition.questions);
+  const asked = [DICHOTOMOUS, ...TEMPLATES].filter(({ name }) => /^Dichotomous|: randomised/.test(name)).flatMap(({ definition }) => definition.questions);
   await review.addForm({ target: 1 }, asked);
   await review.addStudies(['Abbott', 'Baker', 'Chen'].map(authors => ({ title: `By ${authors}`, authors, year: 2020 })));
   const judged = Object.fromEntries(asked.filter(({ options }) => options).map(({ id, options }, at) => [id, options![at % 4]!.id]));

@@ -179,6 +179,15 @@ types:
     members: {target: "For a reference, the target unit question.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
   question_option:
     description: The selectable options.
+    members:
+      outcome: "Makes the option one of the review's outcomes. Read only where the question measures `listedOutcome`."
+  listed_outcome:
+    description: "One of the review's outcomes. Its name is the label of its option."
+    members:
+      type: "How papers usually report it. A reviewer may choose another format."
+      unit: "Its unit or scale."
+      direction: "Which values are better."
+      times: "Its usual time points."
   question_parent:
     description: When a question is asked.
   edit_form_request:

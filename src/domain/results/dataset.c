@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/results/measure.h"
 
 #include <assert.h>
 
@@ -63,6 +64,7 @@ static struct evd_dataset_question *insert(struct evd_dataset *dataset, const st
     dataset->questions[number] = (struct evd_dataset_question){.id = evd_text_copy(dataset->arena, from->id),
                                                                .label = evd_text_copy(dataset->arena, from->label),
                                                                .kind = (enum evd_question_kind)from->kind.value,
+                                                               .measure = evd_question_measure(from),
                                                                .split = from->split};
     return &dataset->questions[number];
 }
@@ -73,6 +75,16 @@ static uint32_t option_number(const struct evd_dataset_question *question, struc
     for (size_t i = 0; i < question->option_count; i++)
         if (evd_text_equal(question->options[i].id, id)) return (uint32_t)i;
     return NO_OPTION;
+}
+
+static struct evd_dataset_option copy_option(const struct evd_question_option *from, struct evd_arena *arena) {
+    struct evd_dataset_option option = {.id = evd_text_copy(arena, from->id),
+                                        .label = evd_text_copy(arena, from->label)};
+    if (from->outcome == NULL) return option;
+    option.is_outcome = true;
+    option.unit = evd_text_copy(arena, from->outcome->unit);
+    option.direction = evd_text_copy(arena, evd_name_text(&evd_names_benefit_direction, from->outcome->direction));
+    return option;
 }
 
 /* The options that are not there yet, behind those that are. */
@@ -86,9 +98,7 @@ static void add_options(struct evd_dataset *dataset, struct evd_dataset_question
     if (count > 0) memcpy(options, question->options, count * sizeof *options);
     for (size_t i = 0; i < from->options.count; i++) {
         const struct evd_question_option *option = &from->options.items[i];
-        if (option_number(question, option->id) == NO_OPTION)
-            options[count++] = (struct evd_dataset_option){.id = evd_text_copy(dataset->arena, option->id),
-                                                           .label = evd_text_copy(dataset->arena, option->label)};
+        if (option_number(question, option->id) == NO_OPTION) options[count++] = copy_option(option, dataset->arena);
     }
     question->options = options;
     question->option_count = count;
@@ -111,6 +121,12 @@ bool evd_dataset_add(struct evd_dataset *dataset, const struct evd_form_version 
         struct evd_dataset_question *question = find(dataset, from->id);
         if (question == NULL) question = insert(dataset, from);
         add_options(dataset, question, from);
+        dataset->measures |= EVD_MEASURE_BIT(question->measure);
+        question->first_seq = version->seq;
+        if (question->last_seq == 0) question->last_seq = version->seq;
+        if (question->last_measure != EVD_NONE_OF_measure || from->measures.value == EVD_NONE_OF_measure) continue;
+        question->last_measure = evd_question_measure(from);
+        question->last_measured_seq = version->seq;
     }
     return number_columns(dataset);
 }

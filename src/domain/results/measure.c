@@ -45,33 +45,76 @@ enum evd_judgement evd_judgement_of(const struct evd_question_option *option) {
     return by_label != EVD_JUDGEMENT_NONE ? by_label : judgement_named(option->id);
 }
 
-static bool kind_fits(const struct evd_question *question) {
-    enum evd_question_kind kind = (enum evd_question_kind)question->kind.value;
-    bool is_number = kind == EVD_QUESTION_INTEGER || kind == EVD_QUESTION_DECIMAL;
-    bool is_element = evd_question_makes_elements(question) || kind == EVD_QUESTION_REFERENCE;
-    bool is_name = is_element || kind == EVD_QUESTION_CHOICE || kind == EVD_QUESTION_TEXT;
-    switch (evd_question_measure(question)) {
-    case EVD_NONE_OF_measure:
-    case EVD_END_OF_measure: return true;
-    case EVD_MEASURE_ARM: return is_element;
-    case EVD_MEASURE_CONTROL: return kind == EVD_QUESTION_BOOLEAN || kind == EVD_QUESTION_REFERENCE;
-    case EVD_MEASURE_OUTCOME: return is_name;
-    case EVD_MEASURE_TIME: return is_name || is_number;
-    case EVD_MEASURE_PARTICIPANTS:
-    case EVD_MEASURE_EVENTS: return kind == EVD_QUESTION_INTEGER;
-    case EVD_MEASURE_MEAN: return is_number;
-    case EVD_MEASURE_SD:
-    case EVD_MEASURE_SE: return is_number || kind == EVD_QUESTION_SERIES;
-    case EVD_MEASURE_BIAS_DOMAIN:
-    case EVD_MEASURE_BIAS_OVERALL: return kind == EVD_QUESTION_CHOICE;
+#define KIND(name) (1U << EVD_QUESTION_##name)
+#define NUMBERS    (KIND(INTEGER) | KIND(DECIMAL))
+#define NAMES      (KIND(UNIT) | KIND(REFERENCE) | KIND(CHOICE) | KIND(TEXT))
+
+static const struct {
+    unsigned kinds;
+    uint64_t beside;     /* one of these must be asked in the same frame */
+    const char *options; /* the option ids that the effect table understands; NULL: any */
+} rules[EVD_END_OF_measure] = {
+    [EVD_MEASURE_ARM] = {.kinds = KIND(UNIT) | KIND(REFERENCE)},
+    [EVD_MEASURE_CONTROL] = {.kinds = KIND(BOOLEAN) | KIND(REFERENCE)},
+    [EVD_MEASURE_OUTCOME] = {.kinds = NAMES},
+    [EVD_MEASURE_SUBGROUP] = {.kinds = NAMES},
+    [EVD_MEASURE_TIME] = {.kinds = NAMES | NUMBERS},
+    [EVD_MEASURE_PARTICIPANTS] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_EVENTS] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_EVENT_COUNT] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_CASES] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_TRUE_POSITIVES] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_FALSE_POSITIVES] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_FALSE_NEGATIVES] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_TRUE_NEGATIVES] = {.kinds = KIND(INTEGER)},
+    [EVD_MEASURE_MEAN] = {.kinds = NUMBERS},
+    [EVD_MEASURE_MEDIAN] = {.kinds = NUMBERS},
+    [EVD_MEASURE_ESTIMATE] = {.kinds = NUMBERS},
+    [EVD_MEASURE_CORRELATION] = {.kinds = NUMBERS},
+    [EVD_MEASURE_CLUSTER_SIZE] = {.kinds = NUMBERS},
+    [EVD_MEASURE_ICC] = {.kinds = NUMBERS},
+    [EVD_MEASURE_CI_LEVEL] = {.kinds = NUMBERS},
+    [EVD_MEASURE_SD] = {.kinds = NUMBERS | KIND(SERIES), .beside = EVD_MEASURES(MEAN)},
+    [EVD_MEASURE_SE] = {.kinds = NUMBERS | KIND(SERIES), .beside = EVD_MEASURES(MEAN) | EVD_MEASURES(ESTIMATE)},
+    [EVD_MEASURE_CI_LOWER] = {.kinds = NUMBERS, .beside = EVD_MEASURES(MEAN) | EVD_MEASURES(ESTIMATE)},
+    [EVD_MEASURE_CI_UPPER] = {.kinds = NUMBERS, .beside = EVD_MEASURES(MEAN) | EVD_MEASURES(ESTIMATE)},
+    [EVD_MEASURE_Q1] = {.kinds = NUMBERS, .beside = EVD_MEASURES(MEDIAN)},
+    [EVD_MEASURE_Q3] = {.kinds = NUMBERS, .beside = EVD_MEASURES(MEDIAN)},
+    [EVD_MEASURE_MINIMUM] = {.kinds = NUMBERS, .beside = EVD_MEASURES(MEDIAN)},
+    [EVD_MEASURE_MAXIMUM] = {.kinds = NUMBERS, .beside = EVD_MEASURES(MEDIAN)},
+    [EVD_MEASURE_PERSON_TIME] = {.kinds = NUMBERS, .beside = EVD_MEASURES(EVENT_COUNT) | EVD_MEASURES(CASES)},
+    [EVD_MEASURE_TREATMENT] = {.kinds = KIND(REFERENCE), .beside = EVD_MEASURES(ESTIMATE)},
+    [EVD_MEASURE_COMPARATOR] = {.kinds = KIND(REFERENCE), .beside = EVD_MEASURES(ESTIMATE)},
+    [EVD_MEASURE_NOT_REPORTED] = {.kinds = KIND(MULTICHOICE)},
+    [EVD_MEASURE_SCALE] = {.kinds = KIND(TEXT) | KIND(CHOICE)},
+    [EVD_MEASURE_DESIGN] = {.kinds = KIND(CHOICE), .options = "parallel cluster crossover other"},
+    [EVD_MEASURE_DIRECTION] = {.kinds = KIND(CHOICE), .options = "lower higher"},
+    [EVD_MEASURE_SCORE] = {.kinds = KIND(CHOICE), .options = "final change"},
+    [EVD_MEASURE_ESTIMATE_TYPE] = {.kinds = KIND(CHOICE), .options = "OR RR HR IRR RD MD SMD"},
+    [EVD_MEASURE_LISTED_OUTCOME] = {.kinds = KIND(CHOICE)},
+    [EVD_MEASURE_FORMAT] = {.kinds = KIND(CHOICE)},
+    [EVD_MEASURE_BIAS_DOMAIN] = {.kinds = KIND(CHOICE)},
+    [EVD_MEASURE_BIAS_OVERALL] = {.kinds = KIND(CHOICE)},
+};
+
+bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind) {
+    assert(measure < EVD_END_OF_measure);
+    return (rules[measure].kinds & 1U << kind) != 0;
+}
+
+static bool is_listed(struct evd_text word, const char *words) {
+    while (*words != '\0') {
+        size_t length = strcspn(words, " ");
+        if (evd_text_equal(word, (struct evd_text){words, length})) return true;
+        words += length + (words[length] == ' ');
     }
     return false;
 }
 
 /* The measures of the questions that are asked together, a bit each. */
 struct frame_measures {
-    uint32_t all;
-    uint32_t unconditional; /* of the questions checked so far */
+    uint64_t all;
+    uint64_t unconditional; /* of the questions checked so far */
     bool refers_to_arm;
 };
 
@@ -79,6 +122,7 @@ struct check {
     const struct evd_question_index *index;
     const struct evd_question_frames *frames;
     struct frame_measures *by_frame; /* by its innermost question; the last is the study's own */
+    uint64_t all;
     uint32_t first_judgement;
 };
 
@@ -103,34 +147,48 @@ static bool is_single(const struct evd_question *question) {
     enum evd_measure measure = evd_question_measure(question);
     if (question->kind.value == EVD_QUESTION_SERIES || evd_question_makes_elements(question)) return false;
     return measure != EVD_MEASURE_OUTCOME && measure != EVD_MEASURE_TIME && measure != EVD_MEASURE_EVENTS &&
-           measure != EVD_MEASURE_BIAS_DOMAIN;
+           measure != EVD_MEASURE_SUBGROUP && measure != EVD_MEASURE_BIAS_DOMAIN;
+}
+
+static bool needs_arm(const struct check *check, uint32_t at) {
+    const struct evd_question *question = &check->index->questions[at];
+    enum evd_measure measure = evd_question_measure(question);
+    if (measure == EVD_MEASURE_PARTICIPANTS) return (check->all & EVD_STUDY_RESULTS) == 0;
+    if (measure == EVD_MEASURE_SE)
+        return question->kind.value == EVD_QUESTION_SERIES ||
+               !evd_measure_is_in(EVD_MEASURE_ESTIMATE, frame_of(check, at)->all);
+    return evd_measure_is_in(measure, EVD_ARM_RESULTS | EVD_MEASURES(SD));
 }
 
 /* EVD_ERROR_CODE_COUNT when nothing is wrong. */
 static enum evd_error_code error_of(const struct check *check, uint32_t at) {
     const struct evd_question *question = &check->index->questions[at];
     enum evd_measure measure = evd_question_measure(question);
+    enum evd_question_kind kind =
+        evd_question_makes_elements(question) ? EVD_QUESTION_UNIT : (enum evd_question_kind)question->kind.value;
     struct frame_measures *frame = frame_of(check, at);
+    uint32_t within = check->frames->within[at];
     bool is_spread = measure == EVD_MEASURE_SD || measure == EVD_MEASURE_SE;
-    bool is_number = is_spread || measure == EVD_MEASURE_PARTICIPANTS || measure == EVD_MEASURE_EVENTS ||
-                     measure == EVD_MEASURE_MEAN;
-    bool refers_to_arm = question->kind.value == EVD_QUESTION_REFERENCE &&
-                         (measure == EVD_MEASURE_ARM || measure == EVD_MEASURE_CONTROL);
-    if (!kind_fits(question)) return EVD_ERROR_MEASURE_NOT_ALLOWED;
+    bool refers_to_arm = kind == EVD_QUESTION_REFERENCE &&
+                         evd_measure_is_in(measure, EVD_MEASURES(ARM) | EVD_MEASURES(CONTROL) |
+                                                        EVD_MEASURES(TREATMENT) | EVD_MEASURES(COMPARATOR));
+    if (!evd_measure_allows(measure, kind)) return EVD_ERROR_MEASURE_NOT_ALLOWED;
     if (refers_to_arm && !lists_arms(check, evd_question_index_find(check->index, question->target)))
         return EVD_ERROR_MEASURE_TARGET_NOT_ARM;
-    if (is_number && !is_in_arm(check, at)) return EVD_ERROR_MEASURE_OUTSIDE_ARM;
-    if (measure == EVD_MEASURE_CONTROL && !lists_arms(check, check->frames->within[at]))
-        return EVD_ERROR_MEASURE_OUTSIDE_ARM;
-    if (is_spread && question->kind.value != EVD_QUESTION_SERIES && (frame->all & 1U << EVD_MEASURE_MEAN) == 0)
-        return EVD_ERROR_MEASURE_WITHOUT_MEAN;
+    if (needs_arm(check, at) && !is_in_arm(check, at)) return EVD_ERROR_MEASURE_OUTSIDE_ARM;
+    if (measure == EVD_MEASURE_CONTROL && !lists_arms(check, within)) return EVD_ERROR_MEASURE_OUTSIDE_ARM;
+    if (measure == EVD_MEASURE_LISTED_OUTCOME &&
+        (within == EVD_NOT_THERE || check->index->questions[within].measures.value != EVD_MEASURE_OUTCOME))
+        return EVD_ERROR_MEASURE_OUTSIDE_OUTCOME;
+    if (rules[measure].beside != 0 && kind != EVD_QUESTION_SERIES && (frame->all & rules[measure].beside) == 0)
+        return is_spread ? EVD_ERROR_MEASURE_WITHOUT_MEAN : EVD_ERROR_MEASURE_ALONE;
     if (evd_question_judges_bias(question) && frame != frame_of(check, check->first_judgement))
         return EVD_ERROR_BIAS_APART;
     /* Questions with conditions may exclude one another. The export checks that only one is answered. */
     bool is_conditional = question->parent != NULL && question->parent->any_of.count > 0;
     if (!is_single(question) || (is_conditional && measure != EVD_MEASURE_BIAS_OVERALL)) return EVD_ERROR_CODE_COUNT;
     /* An arm may both say whether it is a control and name its own. */
-    uint32_t bit = 1U << (measure == EVD_MEASURE_CONTROL && refers_to_arm ? EVD_END_OF_measure : measure);
+    uint64_t bit = EVD_MEASURE_BIT(measure == EVD_MEASURE_CONTROL && refers_to_arm ? EVD_END_OF_measure : measure);
     if ((frame->unconditional & bit) != 0) return EVD_ERROR_MEASURE_REPEATED;
     frame->unconditional |= bit;
     return EVD_ERROR_CODE_COUNT;
@@ -146,9 +204,13 @@ static void check_question(const struct check *check, uint32_t at, struct evd_er
         evd_finding_note(&finding, evd_text_print(errors->arena, "/questions/%u/measures", (unsigned)at), errors);
         return;
     }
-    finding.code = EVD_ERROR_UNKNOWN_JUDGEMENT;
-    for (size_t i = 0; evd_question_judges_bias(question) && i < question->options.count; i++) {
-        if (evd_judgement_of(&question->options.items[i]) != EVD_JUDGEMENT_NONE) continue;
+    const char *known = rules[evd_question_measure(question)].options;
+    if (known == NULL && !evd_question_judges_bias(question)) return;
+    finding.code = known == NULL ? EVD_ERROR_UNKNOWN_JUDGEMENT : EVD_ERROR_MEASURE_OPTION_UNKNOWN;
+    if (known != NULL) finding.expected = evd_text_from(known);
+    for (size_t i = 0; i < question->options.count; i++) {
+        const struct evd_question_option *option = &question->options.items[i];
+        if (known == NULL ? evd_judgement_of(option) != EVD_JUDGEMENT_NONE : is_listed(option->id, known)) continue;
         finding.found = question->options.items[i].label;
         evd_finding_note(&finding, evd_text_print(errors->arena, "/questions/%u/options/%zu/label", (unsigned)at, i),
                          errors);
@@ -162,7 +224,8 @@ void evd_measures_check(const struct evd_question_index *index, const struct evd
     for (uint32_t at = 0; at < index->count; at++) {
         const struct evd_question *question = &index->questions[at];
         if (frames->reach[at] != EVD_REACHED) continue;
-        frame_of(&check, at)->all |= 1U << evd_question_measure(question);
+        frame_of(&check, at)->all |= EVD_MEASURE_BIT(evd_question_measure(question));
+        check.all |= frame_of(&check, at)->all;
         frame_of(&check, at)->refers_to_arm |=
             question->measures.value == EVD_MEASURE_ARM && question->kind.value == EVD_QUESTION_REFERENCE;
         if (evd_question_judges_bias(question) && check.first_judgement == EVD_NOT_THERE) check.first_judgement = at;

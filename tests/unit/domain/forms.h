@@ -285,7 +285,7 @@ static inline struct evd_form_version *random_form(const struct evd_random *rand
             question->options.items = EVD_NEW_ARRAY(&arena, struct evd_question_option, question->options.count);
             for (size_t k = 0; k < question->options.count; k++)
                 question->options.items[k] =
-                    (struct evd_question_option){number_text("o", k), EVD_TEXT("Label"), {NULL}};
+                    (struct evd_question_option){.id = number_text("o", k), .label = EVD_TEXT("Label")};
         }
         repeat_under(form, i, random);
         if (wild && evd_random_below(random, 8) == 0) question->id = number_text("q", evd_random_below(random, count));

@@ -1,15 +1,9 @@
-import { ANIMAL, CONTINUOUS, DICHOTOMOUS } from './outcomes';
+import { ANIMAL } from './animal';
+import { OUTCOMES } from './outcome-table';
 import { BIAS_ANIMAL, BIAS_NON_RANDOMISED, BIAS_RANDOMISED } from './risk-of-bias';
 import type { Template } from './template';
 
 export type { Template };
 export { numberWarnings, type NumberWarning } from './warnings';
 
-export const TEMPLATES: Template[] = [
-  DICHOTOMOUS,
-  CONTINUOUS,
-  ANIMAL,
-  BIAS_RANDOMISED,
-  BIAS_NON_RANDOMISED,
-  BIAS_ANIMAL,
-];
+export const TEMPLATES: Template[] = [OUTCOMES, ANIMAL, BIAS_RANDOMISED, BIAS_NON_RANDOMISED, BIAS_ANIMAL];

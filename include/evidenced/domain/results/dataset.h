@@ -16,12 +16,18 @@ struct evd_arena;
 
 struct evd_dataset_option {
     struct evd_text id, label;
+    bool is_outcome;                 /* one that the review lists */
+    struct evd_text unit, direction; /* of that outcome */
 };
 
 struct evd_dataset_question {
     struct evd_text id, label;
     enum evd_question_kind kind; /* as in the newest version that has it */
     bool split;
+    enum evd_measure measure;                 /* likewise */
+    enum evd_measure last_measure;            /* in the newest version in which it measured anything, */
+    int64_t last_measured_seq;                /* which is this one; 0: none */
+    int64_t first_seq, last_seq;              /* of the versions that have it */
     const struct evd_dataset_option *options; /* of all versions, the newest's first */
     size_t option_count;
     size_t column; /* a multichoice's options have the columns behind it */
@@ -33,6 +39,7 @@ struct evd_dataset {
     size_t question_count, question_capacity;
     uint32_t *by_id; /* numbers of questions, by their ids */
     size_t column_count;
+    uint64_t measures; /* the set of its questions' */
 };
 
 void evd_dataset_init(struct evd_dataset *dataset, struct evd_arena *arena);

@@ -1,19 +1,34 @@
 /*
  * What a question `measures`: its part in the effect table or in the risk-of-bias exports. Pure.
  *
- *   arm            a unit or split question that lists the arms, or a reference to it that names a result's arm
- *   control        directly in an arm: a boolean, or a reference to the arm's own control
- *   outcome, time  a unit, split question, choice, text or reference; time also a number
- *   participants, events, mean, sd, se
- *                  numbers, in an arm or under a reference to one. A series measures sd or se: its points are times,
- *                  means and errors of that type
- *   biasDomain, biasOverall
- *                  choices among judgements, all in one frame
+ * docs/api/results.md lists the measures, with the kinds of question and the places that each allows.
  */
 #ifndef EVIDENCED_DOMAIN_MEASURE_H
 #define EVIDENCED_DOMAIN_MEASURE_H
 
 #include "evidenced/records/dictionary.h"
+
+/* A set of measures is a uint64_t. */
+#define EVD_MEASURE_BIT(measure) (UINT64_C(1) << (measure))
+#define EVD_MEASURES(name)       EVD_MEASURE_BIT(EVD_MEASURE_##name)
+_Static_assert(EVD_END_OF_measure < 64, "a set of measures has a bit for each, and one to spare");
+
+#define EVD_DIAGNOSTIC_COUNTS                                                                                          \
+    (EVD_MEASURES(TRUE_POSITIVES) | EVD_MEASURES(FALSE_POSITIVES) | EVD_MEASURES(FALSE_NEGATIVES) |                    \
+     EVD_MEASURES(TRUE_NEGATIVES))
+#define EVD_INTERVAL_LIMITS (EVD_MEASURES(CI_LOWER) | EVD_MEASURES(CI_UPPER))
+#define EVD_MEDIAN_SPREADS  (EVD_MEASURES(Q1) | EVD_MEASURES(Q3) | EVD_MEASURES(MINIMUM) | EVD_MEASURES(MAXIMUM))
+/* The numbers that make a result: one that is compared with a control arm's, or one that stands alone. */
+#define EVD_ARM_RESULTS (EVD_MEASURES(EVENTS) | EVD_MEASURES(MEAN) | EVD_MEASURES(MEDIAN) | EVD_MEASURES(EVENT_COUNT))
+#define EVD_STUDY_RESULTS                                                                                              \
+    (EVD_MEASURES(ESTIMATE) | EVD_MEASURES(CASES) | EVD_MEASURES(CORRELATION) | EVD_DIAGNOSTIC_COUNTS)
+
+static inline bool evd_measure_is_in(enum evd_measure measure, uint64_t set) {
+    return (set & EVD_MEASURE_BIT(measure)) != 0;
+}
+
+/** May a question of this kind measure it? A split question counts as a unit. */
+bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind);
 
 /* The scales of several tools, from the lowest risk to the highest. */
 enum evd_judgement {

@@ -285,7 +285,8 @@ START_TEST(a_form_of_as_many_options_as_a_body_holds_is_checked) {
         question->options.count = EVD_LIMIT_OPTIONS;
         question->options.items = EVD_NEW_ARRAY(&arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
         for (size_t k = 0; k < EVD_LIMIT_OPTIONS; k++)
-            question->options.items[k] = (struct evd_question_option){number_text("o", k), EVD_TEXT("Label"), {NULL}};
+            question->options.items[k] =
+                (struct evd_question_option){.id = number_text("o", k), .label = EVD_TEXT("Label")};
     }
     ck_assert_uint_eq(checked(form).total, 0);
     form->questions.items[199].options.items[499].id = EVD_TEXT("o0");

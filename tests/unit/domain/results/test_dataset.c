@@ -123,7 +123,7 @@ START_TEST(more_columns_than_an_export_may_have_are_refused) {
     struct evd_form_version *form = form_of_texts(EVD_LIMIT_EXPORT_COLUMNS / EVD_LIMIT_OPTIONS);
     struct evd_question_option *options = EVD_NEW_ARRAY(&arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
     for (size_t i = 0; i < EVD_LIMIT_OPTIONS; i++)
-        options[i] = (struct evd_question_option){number_text("o", i), EVD_TEXT("Label"), {NULL}};
+        options[i] = (struct evd_question_option){.id = number_text("o", i), .label = EVD_TEXT("Label")};
     for (size_t i = 0; i < form->questions.count; i++) {
         form->questions.items[i].kind = evd_name_of(EVD_QUESTION_MULTICHOICE);
         form->questions.items[i].options.items = options;
