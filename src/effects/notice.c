@@ -118,6 +118,15 @@ void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage) {
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
+void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage) {
+    struct evd_intent intent = intent_of(
+        call,
+        (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id, .study = call->ids.study});
+    intent.content->is_departure = true;
+    intent.except = call->caller;
+    notify_roles(call, intent, EVD_CAN_ADMINISTER);
+}
+
 void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *operation) {
     struct evd_intent intent =
         intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_STALLED, .subject = operation->base.id});

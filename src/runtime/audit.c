@@ -12,7 +12,7 @@ enum { MEMBER_BYTES = 8192, LIST_ITEMS = 20 };
 static bool is_audited(const struct evd_call *call) {
     const struct evd_command *command = call->command;
     if (command->path == NULL || evd_uuid_is_nil(call->ids.project)) return false;
-    if (command->needs == EVD_CAN_ADMINISTER) return true;
+    if (command->needs == EVD_CAN_ADMINISTER || call->effects.is_audited) return true;
     if (command->scope != EVD_WRITES_DEFINITIONS) return false;
     for (size_t i = 0; i < call->writes->count; i++)
         if (call->writes->items[i].key.in == EVD_IN_MEMBERSHIP) return true;

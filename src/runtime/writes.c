@@ -50,6 +50,11 @@ void evd_writes_insert_once(struct evd_call *call, const struct evd_type *type, 
     insert(call, EVD_INSERT_ONCE, type, record);
 }
 
+_Noreturn void evd_writes_refuse(struct evd_call *call, struct evd_outcome refusal) {
+    assert(refusal.code != EVD_OK);
+    evd_attempt_settle(call, refusal);
+}
+
 void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const struct evd_record *record) {
     struct evd_key key = key_of(call, type, record);
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);

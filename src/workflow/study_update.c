@@ -4,6 +4,7 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/arrival.h"
 #include "evidenced/domain/stages/claim.h"
+#include "evidenced/domain/stages/move.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -222,7 +223,32 @@ static void notify_arrivals(struct evd_call *call, const struct evd_workflow *wo
     }
 }
 
+static struct evd_outcome stage_completed(const struct evd_stage *stage, struct evd_arena *arena) {
+    return (struct evd_outcome){
+        .code = EVD_STAGE_COMPLETED,
+        .detail = evd_text_print(
+            arena, "This would take finished work out of the completed stage \"" EVD_TEXT_FMT "\". Reopen it first.",
+            EVD_TEXT_ARG(stage->name))};
+}
+
+static void guard_completed_work(struct evd_call *call, const struct evd_study_update *update) {
+    struct evd_arena *arena = evd_call_arena(call);
+    for (size_t i = 0; i < update->workflow->count; i++) {
+        const struct evd_stage_rules *rules = &update->workflow->stages[i];
+        switch (evd_move_classify(rules, update->before, update->study, arena)) {
+        case EVD_MOVE_FREE: break;
+        case EVD_MOVE_FENCED: evd_writes_refuse(call, evd_outcome_of(EVD_FENCED));
+        case EVD_MOVE_REFUSED: evd_writes_refuse(call, stage_completed(rules->stage, arena));
+        case EVD_MOVE_REPORTED:
+            call->effects.is_audited = true;
+            evd_notify_departure(call, rules->stage);
+            break;
+        }
+    }
+}
+
 void evd_study_update_write(struct evd_call *call, const struct evd_study_update *update) {
+    guard_completed_work(call, update);
     release_dormant_claims(update, evd_call_arena(call));
     notify_arrivals(call, update->workflow, update->before, update->study);
     write_outcomes(call, update);

@@ -28,6 +28,9 @@ void evd_notify_members(struct evd_call *call, struct evd_notice notice, enum ev
 /** Tell every administrator, the caller too, that a study entered this Completed stage. Delivered once a day. */
 void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage);
 
+/** Notify the other administrators, once in a commit, that finished work has left this Completed stage. */
+void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage);
+
 /** Delivered once, at the next midnight UTC, so that its time, order and id do not identify the command behind it. */
 void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person);
 

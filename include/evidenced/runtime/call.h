@@ -118,6 +118,7 @@ struct evd_temporary_space {
 struct evd_call_effects {
     struct evd_uuid_map *written;
     struct evd_progress_batch *progress;
+    bool is_audited;                      /* although the command is not an administrative one */
     void (*flush)(struct evd_call *call); /* called after derive; may be NULL */
 };
 

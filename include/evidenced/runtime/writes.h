@@ -34,6 +34,9 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
  */
 void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor);
 
+/** For a guard that many commands share: end the attempt with this refusal, and discard its writes. */
+_Noreturn void evd_writes_refuse(struct evd_call *call, struct evd_outcome refusal);
+
 #define EVD_INSERT_RECORD(call, T, pointer)  evd_writes_insert((call), &evd_type_##T, &(pointer)->base)
 #define EVD_INSERT_ONCE(call, T, pointer)    evd_writes_insert_once((call), &evd_type_##T, &(pointer)->base)
 #define EVD_DELETE_RECORD(call, T, pointer)  evd_writes_delete((call), &evd_type_##T, &(pointer)->base)

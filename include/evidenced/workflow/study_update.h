@@ -31,6 +31,9 @@ struct evd_study_update *evd_study_updates_read(struct evd_call *call, const str
 /**
  * Write `update->study`, a history entry for each changed outcome, and the pool entries. Ends the claims in stages that
  * the study has left, and notifies administrators when it enters a Completed one.
+ *
+ * Enforces evd_move_classify for every command: ends the attempt with Fenced or StageCompleted, or audits it and
+ * notifies administrators.
  */
 void evd_study_update_write(struct evd_call *call, const struct evd_study_update *update);
 

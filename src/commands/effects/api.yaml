@@ -112,6 +112,7 @@ types:
       id: The notice's id.
       kind: What happened.
       arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
+      departure: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
       message: The kind as an English sentence.
       subjectId: The stage, form, profile, query, change request or operation concerned.
       at: When it reached the inbox.

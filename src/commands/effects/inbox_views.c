@@ -54,6 +54,7 @@ static void inbox_derive(struct evd_call *call) {
                                                        .kind = item->content->kind,
                                                        .message = evd_text_from(evd_notice_message(item->content)),
                                                        .is_arrival = item->content->is_arrival,
+                                                       .is_departure = item->content->is_departure,
                                                        .subject = item->content->subject,
                                                        .study = item->content->study,
                                                        .at = item->at,

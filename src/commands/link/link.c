@@ -38,7 +38,7 @@ static struct evd_outcome refuse_unavailable(struct evd_call *call, const struct
         struct evd_outcome locked = evd_study_refuse_locked(call, state->studies[i]);
         if (locked.code != EVD_OK) return locked;
     }
-    return evd_arrivals_refuse(state->updates->workflow);
+    return evd_ok();
 }
 
 static struct evd_outcome link_refuse(struct evd_call *call) {
@@ -84,7 +84,7 @@ static void link_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_link_report = {
     LINK_COMMAND("LinkReport", "link"),
-    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_SIZE_LIMIT_EXCEEDED),
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_SIZE_LIMIT_EXCEEDED),
     .refuse = link_refuse,
     .derive = link_derive,
 };

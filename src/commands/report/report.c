@@ -78,7 +78,7 @@ const struct evd_command evd_command_set_retrieval = {
                    retrieval_request),
     .scope = EVD_WRITES_STUDY,
     .lanes = evd_lane_of_study,
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED),
     .read = retrieval_read,
     .refuse = retrieval_refuse,
     .derive = retrieval_derive,

@@ -68,6 +68,10 @@ bool step_link_report(struct chain *chain, struct target at) {
     study_set pair = 1U << main | 1U << at.study;
     bool is_allowed = (chain_expected(chain).present & pair) == pair && (chain->linked >> at.study & 1) == 0 &&
                       (above == main || above == at.study);
+    const struct expected before = chain_expected(chain);
+    study_set finished = before.stages[EXTRACTION].counted & (by_anybody(before.completed) | before.gold);
+    if (chain->stages[EXTRACTION].is_completed && chain->release == NULL && (finished >> at.study & 1) != 0)
+        is_allowed = false;
     bool succeeded =
         chain_try(chain, &evd_command_link_report, ADMIN, json_of("{'mainReportId':%s}", ID(chain->studies[main])));
     CHAIN_EXPECT(chain, succeeded == is_allowed, "linking study %u to %u gives %d", at.study, main, succeeded);
