@@ -9221,6 +9221,7 @@ paths:
           description: |-
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
             - `OutcomeUnknown`: The result is not known yet.
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
@@ -9237,6 +9238,7 @@ paths:
                 oneOf:
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
                   - $ref: "#/components/schemas/OutcomeUnknown"
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
@@ -9247,6 +9249,7 @@ paths:
                   mapping:
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
@@ -9268,6 +9271,7 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Locked
+        - Fenced
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -23094,6 +23098,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -23111,6 +23116,7 @@ paths:
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
@@ -23122,6 +23128,7 @@ paths:
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
                     LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -23177,6 +23184,7 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - StageCompleted
         - Malformed
         - NotFound
         - Busy
@@ -24672,6 +24680,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
             - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
@@ -24690,6 +24699,7 @@ paths:
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
                   - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
@@ -24702,6 +24712,7 @@ paths:
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
                     LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
@@ -24758,6 +24769,7 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - StageCompleted
         - Malformed
         - NotFound
         - Busy
@@ -31397,6 +31409,9 @@ components:
         reasonsMustMatch:
           type: boolean
           description: Exclusions that give different reasons are a Conflict.
+        unsureIsConflict:
+          type: boolean
+          description: An inclusion whose Includes are all `unsure` is a Conflict.
     AgreementCell:
       type: object
       description: A cell of a contingency table.
@@ -31447,6 +31462,11 @@ components:
             - boolean
             - "null"
           description: Exclusions that give different reasons are a Conflict.
+        unsureIsConflict:
+          type:
+            - boolean
+            - "null"
+          description: An inclusion whose Includes are all `unsure` is a Conflict.
       additionalProperties: false
     AgreementMode:
       type: string
@@ -33324,6 +33344,9 @@ components:
         outdated:
           type: boolean
           description: The profile was published again and the votes behind this test no longer count. Reopen screening.
+        unsupported:
+          type: boolean
+          description: The closure was forced or is outdated, or its test fails on the votes as they are now.
     CommandDigestMismatch:
       type: object
       description: The Idempotency-Key was used before. The client has a bug.
@@ -39650,6 +39673,9 @@ components:
         arrivals:
           type: boolean
           description: With `workloadChanged`, for administrators. Studies have entered a completed stage.
+        departure:
+          type: boolean
+          description: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -42167,8 +42193,8 @@ components:
             - "null"
           maxLength: 20000
           x-max-bytes: 20000
-          description: Sentences for the methods paragraph. Null for random order, and until a study was screened by priority or
-            set aside.
+          description: The sentences on this stage in `methods.txt`. Null for random order, and until a study was screened by
+            priority or set aside.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -44853,7 +44879,8 @@ components:
             Left out unless it is larger.
         canStop:
           type: boolean
-          description: Both p-values are below 0.05, and no study waits for a batch or an earlier stage.
+          description: Both p-values are below 0.05, no study is skipped or undecided, and none waits for a batch or an earlier
+            stage.
         statement:
           type: string
           maxLength: 20000

@@ -109,7 +109,7 @@ static enum evd_training_step apply_page(const struct step *step) {
     struct evd_training *training = step->training;
     const struct evd_ranking_page *page = &step->page;
     for (size_t i = 0; i < page->count; i++)
-        if (page->studies[i] != NULL) evd_order_put(training->order, page->rules, page->studies[i]);
+        if (page->studies[i] != NULL) evd_order_put(training->order, &page->rows[i], page->studies[i]);
     bool has_more = page->count == EVD_RANKING_PAGE;
     if (!page->scans) {
         training->needs_ranking = true;
@@ -118,7 +118,7 @@ static enum evd_training_step apply_page(const struct step *step) {
     }
     training->is_scanning = has_more;
     if (has_more) {
-        training->after_key = page->studies[page->count - 1]->random_key;
+        training->after_key = page->studies[page->count - 1]->added_at;
         training->after_study = page->studies[page->count - 1]->base.id;
     }
     return age_ms(step, &page->ranking->base) > RENEW_MS ? store_progress(step, 0) : EVD_TRAINING_WORKED;

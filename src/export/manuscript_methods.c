@@ -8,6 +8,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/ranking_rows.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/export.h"
 #include "export/manuscript.h"
@@ -42,6 +43,7 @@ struct form_work {
 struct item {
     const struct evd_import_source *source; /* of an import */
     bool is_import, is_undone;              /* at the cut */
+    bool is_removed;                        /* after its first vote, so the flow counts its screening */
     const struct evd_study *study;          /* at the cut; NULL if there was none */
     struct evd_methods_votes *votes;        /* by profile */
     struct form_work *work;                 /* by form */
@@ -54,6 +56,7 @@ struct methods_page {
     const struct evd_form **forms; /* in the first run */
     const void *const *records;
     struct item items[EVD_LIMIT_PAGE_DEFAULT];
+    const struct evd_ranking_row *rows[EVD_LIMIT_SUMMARY_FORMS]; /* by profile, then by item; NULL: it has no stage */
     size_t count, form_count;
 };
 
@@ -61,15 +64,18 @@ struct methods_page {
 
 static struct evd_methods_votes read_votes(struct evd_call *call, const struct evd_profile *profile,
                                            const struct evd_study *study) {
-    struct evd_methods_votes votes = {.entry = evd_screening_find(study, profile->base.id)};
+    struct evd_methods_votes votes = {.entry = evd_screening_find(study, profile->base.id),
+                                      .is_removed = study->removed != NULL};
     size_t count = votes.entry->votes.count;
     const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
     struct evd_rating *ratings;
     for (size_t i = 0; i < count; i++)
         EVD_WANT(call, DECISION, votes.entry->votes.items[i].decision, &decisions[i]);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        votes.is_adopted |= decisions[i] != NULL && !evd_uuid_is_nil(decisions[i]->adopted_by);
+    for (size_t i = 0; i < count && decisions[i] != NULL; i++) {
+        votes.is_adopted |= !evd_uuid_is_nil(decisions[i]->adopted_by);
+        votes.is_merged |= !evd_uuid_equal(decisions[i]->study, decisions[0]->study);
+    }
     votes.rating_count = evd_vote_ratings_read(call, profile, decisions, count, &ratings);
     votes.ratings = ratings;
     return votes;
@@ -119,16 +125,43 @@ static void read_study(struct evd_call *call, const struct evd_methods *methods,
     item->study = evd_screened_study_at(call, rules->workflow, study, call->cut.stamp);
     item->votes = EVD_NEW_ARRAY(arena, struct evd_methods_votes, rules->count);
     item->work = EVD_NEW_ARRAY(arena, struct form_work, methods->form_count);
-    const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, item->study, arena);
+    item->is_removed = item->study->removed != NULL && !evd_study_is_merged(item->study) &&
+                       evd_flow_classify(rules, item->study, arena).key != EVD_FLOW_REMOVED;
+    struct evd_study screened = *item->study;
+    if (item->is_removed) screened.removed = NULL;
+    const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, &screened, arena);
     for (size_t i = 0; i < rules->count; i++) {
         const struct evd_profile *profile = rules->profiles[i].head;
         enum evd_position position = evd_position_for_profile(rules->workflow, profile->base.id, &facts, arena);
         if (evd_position_counts(position)) item->votes[i] = read_votes(call, profile, item->study);
-        item->votes[i].is_set_aside = position == EVD_POSITION_SET_ASIDE;
     }
+    if (item->is_removed) return;
     for (size_t i = 0; i < methods->form_count; i++)
         if (evd_position_counts(evd_position_for_form(rules->workflow, methods->forms[i].id, &facts, arena)))
             item->work[i] = read_work(call, methods->forms[i].id, study);
+}
+
+/* The stage whose order and closure are described for a profile: a closed one if there is any. NULL without a stage. */
+static const struct evd_stage_rules *stage_of(const struct evd_workflow *workflow, const struct evd_profile *profile) {
+    const struct evd_stage_rules *found = NULL;
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
+        if (evd_uuid_equal(rules->settings->profile, profile->base.id) &&
+            (found == NULL || rules->settings->closure != NULL))
+            found = rules;
+    return found;
+}
+
+static void read_rows(struct evd_call *call, struct methods_page *page) {
+    const struct evd_study *studies[EVD_LIMIT_PAGE_DEFAULT] = {0};
+    for (size_t i = 0; i < page->count; i++) {
+        const struct evd_study *stored = page->records[i];
+        studies[i] =
+            evd_study_exists(stored) ? page->items[i].study : stored; /* an undone import was in the population */
+    }
+    for (size_t i = 0; i < page->rules.count; i++) {
+        const struct evd_stage_rules *stage = stage_of(page->rules.workflow, page->rules.profiles[i].head);
+        if (stage != NULL) page->rows[i] = evd_ranking_rows_read(call, stage, studies, page->count, call->cut.stamp);
+    }
 }
 
 static void read_import(struct evd_call *call, const struct evd_methods_draft *draft,
@@ -164,6 +197,7 @@ static void methods_read(struct evd_call *call, const struct evd_export_stream *
         if (draft->pass == IMPORTS) read_import(call, draft, page->records[i], &page->items[i]);
         if (draft->pass == STUDIES) read_study(call, &draft->methods, &page->rules, page->records[i], &page->items[i]);
     }
+    if (draft->pass == STUDIES) read_rows(call, page);
     for (size_t i = 0; i < draft->methods.form_count; i++)
         read_gold_states(call, page, draft->methods.forms[i].id, i);
 }
@@ -182,21 +216,6 @@ static bool is_in_a_stage(const struct evd_workflow *workflow, evd_uuid form) {
     return false;
 }
 
-/* The closure is copied, because the report outlives this run. */
-static struct evd_stopping_report report_of(const struct evd_workflow *workflow, evd_uuid profile,
-                                            struct evd_arena *arena) {
-    struct evd_stopping_report report = {0};
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_settings_version *settings = workflow->stages[i].settings;
-        if (!evd_uuid_equal(settings->profile, profile) || settings->closure == NULL) continue;
-        struct evd_screening_closure closure = *settings->closure;
-        closure.p = evd_text_copy(arena, closure.p);
-        report.closure = evd_arena_copy(arena, &closure, sizeof closure);
-        report.is_outdated = evd_closure_is_outdated(&workflow->stages[i]);
-    }
-    return report;
-}
-
 static struct evd_methods_draft *draft_new(const struct methods_page *page, struct evd_arena *arena) {
     const struct evd_flow_rules *rules = &page->rules;
     struct evd_methods_draft *draft = EVD_NEW(arena, struct evd_methods_draft);
@@ -210,7 +229,8 @@ static struct evd_methods_draft *draft_new(const struct methods_page *page, stru
         const struct evd_profile *profile = rules->profiles[i].head;
         struct evd_methods_screening *screening = &methods->screenings[i];
         screening->is_full_text = i > 0 || !rules->screens;
-        screening->priority = report_of(rules->workflow, profile->base.id, arena);
+        const struct evd_stage_rules *stage = stage_of(rules->workflow, profile);
+        if (stage != NULL) evd_stopping_report_init(&screening->priority, stage, arena);
         screening->ratings = (struct evd_rating_table){.id = profile->base.id, .counters = &draft->counters};
         if (screening->is_full_text && rules->count - rules->screens > 1)
             screening->name = evd_text_copy(arena, profile->name);
@@ -240,27 +260,23 @@ static void add_import(struct evd_methods_draft *draft, const struct evd_operati
     evd_methods_add_import(&draft->methods, name, day_of(import->requested_at, arena), is_ignored, arena);
 }
 
-static void add_label(struct evd_stopping_report *report, const struct evd_profile *profile,
-                      const struct evd_study *study, const struct evd_methods_votes *votes, struct evd_arena *scratch) {
-    struct evd_ranking_row row = {.added_at = study->added_at};
-    if (votes->entry != NULL) evd_ranking_row_set_label(&row, votes->entry, profile, scratch);
-    evd_stopping_report_add(report, &row);
-    report->set_aside += votes->is_set_aside;
+static void add_rows(struct evd_methods_draft *draft, const struct methods_page *page, size_t at) {
+    const struct evd_study *study = page->records[at];
+    bool is_previous = study->added_at <= draft->counted.previous_end_ms &&
+                       evd_manuscript_is_previous(&draft->counted, study->base.id);
+    for (size_t i = 0; i < page->rules.count; i++)
+        if (page->rows[i] != NULL)
+            evd_stopping_report_add(&draft->methods.screenings[i].priority, &page->rows[i][at], is_previous);
 }
 
 static void add_study(struct evd_methods_draft *draft, const struct evd_flow_rules *rules, const struct item *item,
                       struct evd_arena *scratch) {
     struct evd_methods *methods = &draft->methods;
-    struct evd_flow_result result = evd_flow_classify(rules, item->study, scratch);
     assert(rules->count == methods->screening_count); /* every run reads the same cut */
     bool is_new = !evd_manuscript_is_previous(&draft->counted, item->study->base.id);
-    methods->removed +=
-        is_new && item->study->removed != NULL && !evd_study_is_merged(item->study) && result.key != EVD_FLOW_REMOVED;
-    for (size_t i = 0; i < rules->count; i++) {
-        if (is_new) evd_methods_add_votes(&methods->screenings[i], rules->profiles[i].head, &item->votes[i], scratch);
-        /* The stopping test is about the whole stage. */
-        add_label(&methods->screenings[i].priority, rules->profiles[i].head, item->study, &item->votes[i], scratch);
-    }
+    methods->removed += is_new && item->is_removed;
+    for (size_t i = 0; i < rules->count && is_new; i++)
+        evd_methods_add_votes(&methods->screenings[i], rules->profiles[i].head, &item->votes[i], scratch);
     for (size_t i = 0; i < methods->form_count; i++)
         if (item->work[i].is_in_form)
             evd_methods_add_gold(&methods->forms[i], item->work[i].gold, item->work[i].state, item->work[i].authors,
@@ -287,6 +303,7 @@ static void add_record(struct evd_call *call, struct evd_methods_draft *draft, c
     case STUDIES: {
         const struct evd_study *study = page->records[at];
         if (item->study != NULL) add_study(draft, &page->rules, item, evd_call_arena(call));
+        add_rows(draft, page, at);
         draft->after = time_value(study->added_at);
         break;
     }

@@ -55,14 +55,24 @@ static const enum evd_flow_key extra_rows[] = {
     EVD_FLOW_UNSCREENED,       EVD_FLOW_UNASSESSED,         EVD_FLOW_OTHER_DUPLICATES, EVD_FLOW_OTHER_REMOVED,
     EVD_FLOW_OTHER_UNSCREENED, EVD_FLOW_OTHER_SCREENED_OUT, EVD_FLOW_OTHER_UNASSESSED};
 
+/* The package pastes labels into a Graphviz string, which either kind of quote ends. */
+static void write_label_byte(char byte, struct evd_buffer *out) {
+    if (byte == '\'' || byte == '"')
+        evd_buffer_add_text(out, EVD_TEXT("’"));
+    else
+        evd_buffer_add_byte(out, (uint8_t)(byte == '\\' ? '/' : byte));
+}
+
 /* "label, n; label, n". The syntax has no escapes, so separators in a label become spaces. */
 static void write_parts(const struct evd_flow_count *count, struct evd_buffer *out) {
     if (count->parts.count == 0) evd_buffer_print(out, "Not specified, %" PRId64, count->n);
     for (size_t i = 0; i < count->parts.count; i++) {
         struct evd_text label = count->parts.items[i].label;
+        /* The usual guard against formulas is an apostrophe too. */
+        if (i == 0 && label.size_bytes > 0 && strchr("=+-@,;", label.bytes[0]) != NULL) write_label_byte('\'', out);
         for (size_t at = 0; at < label.size_bytes; at++) {
             if (label.bytes[at] != ',' && label.bytes[at] != ';')
-                evd_buffer_add_byte(out, (uint8_t)label.bytes[at]);
+                write_label_byte(label.bytes[at], out);
             else if (at + 1 < label.size_bytes && label.bytes[at + 1] != ' ')
                 evd_buffer_add_byte(out, ' ');
         }

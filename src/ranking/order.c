@@ -1,6 +1,7 @@
 #include "evidenced/ranking/order.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/screening/stopping.h"
 #include "ranking/model_private.h"
 
 enum { EXPECTED_STUDIES = 32768, ROW_STEP = 4096 };
@@ -49,10 +50,10 @@ static struct place *place_of(struct evd_order *order, evd_uuid study) {
     return place;
 }
 
-void evd_order_put(struct evd_order *order, const struct evd_stage_rules *rules, const struct evd_study *study) {
+void evd_order_put(struct evd_order *order, const struct evd_ranking_row *row, const struct evd_study *study) {
     evd_arena_reset(&order->scratch);
     struct place *place = place_of(order, study->base.id);
-    order->rows[place->row] = evd_ranking_row_of(rules, study, &order->scratch);
+    order->rows[place->row] = *row;
     if (order->model == NULL || !order->rows[place->row].is_record) return;
     evd_uuid digest = evd_uuid_derive("text", (const struct evd_text[]){study->title, study->abstract}, 2);
     if (evd_uuid_equal(digest, place->text_digest)) return;
@@ -89,6 +90,15 @@ static void remove_departed(struct evd_order *order) {
     }
 }
 
+static void add_report(struct evd_order *order, const struct evd_stage_rules *rules, struct evd_ranking_tally *tally) {
+    struct evd_stopping_report report;
+    evd_stopping_report_init(&report, rules, &order->scratch);
+    for (size_t i = 0; i < order->count; i++)
+        evd_stopping_report_add(&report, &order->rows[i], false);
+    tally->methods = evd_stopping_methods(&report, &order->scratch);
+    tally->fails_retest = report.set_aside > 0 && !evd_stopping_retest(&report, &order->scratch).can_stop;
+}
+
 struct evd_order_result evd_order_rank(struct evd_order *order, const struct evd_stage_rules *rules,
                                        struct evd_text project_name, struct evd_text criteria) {
     struct evd_arena *arena = &order->scratch;
@@ -97,6 +107,7 @@ struct evd_order_result evd_order_rank(struct evd_order *order, const struct evd
         .state = EVD_RANKING_OVER_BUDGET,
         .tally =
             evd_ranking_tally_of(order->rows, order->count, rules->pool == NULL ? 0 : rules->pool->opened_at, arena)};
+    add_report(order, rules, result.tally);
     if (order->model != NULL) {
         remove_departed(order);
         bool has_both = result.tally->included > 0 && result.tally->included < result.tally->labels;

@@ -127,6 +127,25 @@ static void visit_all(struct walk *walk, enum evd_index_number index, void (*vis
     }
 }
 
+/* An update does not list the records that an earlier version set aside or could not retrieve. */
+static struct evd_outcome read_earlier(struct walk *walk, evd_uuid id) {
+    while (!evd_uuid_is_nil(id)) {
+        const struct evd_flow_report *report;
+        struct evd_reader_scope scope = evd_reader_scope_begin(walk->call);
+        EVD_WANT(walk->call, FLOW_REPORT, id, &report);
+        evd_reader_fetch(walk->call);
+        struct evd_flow_reads earlier = {.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT)};
+        if (report != NULL) earlier = evd_flow_report_read(walk->call, report);
+        if (report != NULL && earlier.outcome.code == EVD_OK) {
+            evd_flow_add_earlier(walk->tally, earlier.entries);
+            id = report->flow->previous;
+        }
+        evd_reader_scope_end(walk->call, &scope);
+        if (earlier.outcome.code != EVD_OK) return earlier.outcome;
+    }
+    return evd_ok();
+}
+
 static struct evd_outcome read_previous(struct walk *walk, int64_t *ret_end_ms) {
     struct evd_call *call = walk->call;
     struct evd_argument given = evd_call_argument(call, &evd_parameter_previous);
@@ -143,7 +162,7 @@ static struct evd_outcome read_previous(struct walk *walk, int64_t *ret_end_ms) 
                                   "The previous version is later than the time asked for.");
     evd_flow_set_previous(walk->tally, report, previous.entries);
     *ret_end_ms = evd_flow_report_end_ms(report);
-    return evd_ok();
+    return read_earlier(walk, report->flow->previous);
 }
 
 struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,

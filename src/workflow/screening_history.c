@@ -90,7 +90,9 @@ static struct evd_vote *read_vote(struct evd_call *call, evd_uuid id) {
                                   .verdict = decision->verdict,
                                   .reason = decision->reason,
                                   .profile_seq = decision->profile_seq,
-                                  .origin = decision->origin};
+                                  .origin = decision->origin,
+                                  .unsure = decision->unsure,
+                                  .drawn_at = decision->drawn_at};
     return evd_arena_copy(evd_call_arena(call), &vote, sizeof vote);
 }
 
@@ -137,6 +139,9 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
     while (past->link_changes.count > 0 && past->link_changes.items[past->link_changes.count - 1].stamp > stamp)
         past->link_changes.count--;
     past->summary = EVD_NEW(arena, struct evd_canonical_summary);
+    for (size_t i = 0; i < summary->skips.count; i++)
+        if (summary->skips.items[i].skipped_at <= stamp)
+            EVD_LIST_PUT(arena, past->summary->skips, NULL, &summary->skips.items[i]);
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_profile_summary *now = &summary->profiles.items[i];
         const struct evd_profile *profile = profile_in(workflow, now->profile);
@@ -147,6 +152,38 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
         EVD_LIST_PUT(arena, past->summary->profiles, NULL, &entry);
     }
     return past;
+}
+
+/* Of a merged study, the record that was first to have all the votes it needs. Nil: only together do they have them. */
+static evd_uuid decided_record(const struct evd_submission *history, size_t count, int64_t quorum,
+                               struct evd_arena *arena) {
+    const struct evd_decision *deciding = NULL;
+    struct evd_uuids voters = {EVD_NEW_ARRAY(arena, evd_uuid, count), 0};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_decision *vote = history[i].record;
+        if (deciding != NULL && vote->base.stamp >= deciding->base.stamp) continue;
+        voters.count = 0;
+        for (size_t at = 0; at < count; at++) {
+            const struct evd_decision *other = history[at].record;
+            if (evd_uuid_equal(other->study, vote->study) && other->base.stamp <= vote->base.stamp &&
+                !evd_uuids_contain(voters, other->author))
+                voters.items[voters.count++] = other->author;
+        }
+        if ((int64_t)voters.count >= quorum) deciding = vote;
+    }
+    return deciding == NULL ? evd_uuid_nil() : deciding->study;
+}
+
+/* Duplicates that were decided separately are no sample of agreement. Returns the number of votes that remain. */
+static size_t drop_other_records(struct evd_submission *history, size_t count, const struct evd_profile *profile,
+                                 struct evd_arena *arena) {
+    evd_uuid record = decided_record(history, count, evd_agreement_quorum(profile->agreement), arena);
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_decision *vote = history[i].record;
+        if (evd_uuid_is_nil(record) || evd_uuid_equal(vote->study, record)) history[kept++] = history[i];
+    }
+    return kept;
 }
 
 size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *profile,
@@ -163,6 +200,7 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
             struct evd_submission submission = {vote->author, vote->base.stamp, vote};
             if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
         }
+    history.count = drop_other_records(history.items, history.count, profile, arena);
     size_t count =
         history.count == 0 ? 0 : evd_submissions_select(history.items, history.count, profile->agreement->reviewers);
     *ret_ratings = EVD_NEW_ARRAY(arena, struct evd_rating, count);

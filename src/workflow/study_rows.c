@@ -1,6 +1,9 @@
 #include "evidenced/workflow/study_rows.h"
 
 #include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/results/flow.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
 
 void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, size_t count) {
@@ -96,6 +99,25 @@ size_t evd_study_rows_match(struct evd_study_rows *rows, struct evd_matcher *mat
     return refused;
 }
 
+/* A study that was set aside is screened after all when other methods, such as citation searching, find it again. */
+static void read_recall(struct evd_study_rows *rows, struct evd_incoming_row *row) {
+    struct evd_arena *arena = evd_call_arena(rows->call);
+    if (row->stored == NULL || row->stored->bulk_lock != NULL) return;
+    for (size_t i = 0; i < rows->workflow->count; i++) {
+        const struct evd_stage_rules *rules = &rows->workflow->stages[i];
+        const struct evd_import_source *source;
+        if (rules->settings->closure == NULL ||
+            evd_study_stage_position(rules, row->stored, arena) != EVD_POSITION_SET_ASIDE)
+            continue;
+        EVD_WANT(rows->call, IMPORT_SOURCE, row->citation.import, &source);
+        evd_reader_fetch(rows->call);
+        if (!evd_flow_is_other_method(source)) return;
+        if (row->recall == NULL) row->recall = evd_study_updates_read(rows->call, rows->workflow, &row->stored, 1);
+        evd_screening_apply(row->recall->study, rules->profile, NULL,
+                            arena); /* a Pending outcome: screening has begun */
+    }
+}
+
 size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
     struct evd_matcher matcher;
     rows->merges = merges;
@@ -110,6 +132,8 @@ size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
         evd_identities_want_study(&rows->identities, rows->items[i].stored);
     evd_identities_fetch(&rows->identities);
     rows->workflow = evd_workflow_read(rows->call);
+    for (size_t i = 0; i < rows->count; i++)
+        read_recall(rows, &rows->items[i]);
     return refused;
 }
 
@@ -128,6 +152,11 @@ static struct evd_study *study_new(struct evd_call *call, const struct evd_citat
                                 .added_at = call->now_ms};
     evd_study_set_fields(study, citation->record, EVD_FIELDS_ALL);
     return study;
+}
+
+static struct evd_study *study_to_write(struct evd_call *call, const struct evd_incoming_row *row) {
+    if (row->stored == NULL) return study_new(call, &row->citation);
+    return row->recall != NULL ? row->recall->study : EVD_CHANGE(call, study, row->stored);
 }
 
 static void fill_study(struct evd_study *study, struct evd_incoming_row *row) {
@@ -176,10 +205,14 @@ static void write_fingerprint(struct evd_call *call, struct evd_uuid_map *pendin
     evd_uuid_map_put(pending, id, NULL);
 }
 
-static void write_study(struct evd_study_rows *rows, const struct evd_study *stored, struct evd_study *study) {
+static void write_study(struct evd_study_rows *rows, const struct evd_incoming_row *row, struct evd_study *study) {
+    const struct evd_study *stored = row->stored;
     evd_identities_move(&rows->identities, stored, study);
     if (stored == NULL) {
         evd_study_insert(rows->call, rows->workflow, study);
+    } else if (row->recall != NULL) {
+        study->fill_writes++;
+        evd_study_update_write(rows->call, row->recall);
     } else if (study->metadata_seq != stored->metadata_seq) {
         study->fill_writes++;
         EVD_REPLACE_RECORD(rows->call, study, study);
@@ -198,8 +231,7 @@ void evd_study_rows_write(struct evd_study_rows *rows) {
         row->citation.study = row->match.study;
         struct evd_study *study = evd_uuid_map_get(&studies, row->match.study);
         if (study == NULL) {
-            study = first_use[i] =
-                row->stored == NULL ? study_new(call, &row->citation) : EVD_CHANGE(call, study, row->stored);
+            study = first_use[i] = study_to_write(call, row);
             evd_uuid_map_put(&studies, row->match.study, study);
         }
         if (rows->merges) fill_study(study, row);
@@ -212,7 +244,7 @@ void evd_study_rows_write(struct evd_study_rows *rows) {
         EVD_INSERT_RECORD(call, citation, &row->citation);
     }
     for (size_t i = 0; i < rows->count; i++) {
-        if (first_use[i] != NULL) write_study(rows, rows->items[i].stored, first_use[i]);
+        if (first_use[i] != NULL) write_study(rows, &rows->items[i], first_use[i]);
         write_fingerprint(call, &fingerprints, rows->items[i].keys.fingerprint);
         write_fingerprint(call, &fingerprints, rows->items[i].keys.variant);
     }

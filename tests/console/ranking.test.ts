@@ -7,7 +7,7 @@ import { Review } from '../http/support/review.js';
 import { Screening } from '../http/support/screening.js';
 import { audit, click, faults, launch, newProfile, sees, skip } from './browser.js';
 
-test('screening stops by the test, and can be reopened', { skip }, async t => {
+test('screening stops by the test, and can be reopened; a broken chain is repaired', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
   const review = await Review.create(daemon, 'Stroke'), ada = await review.member('reviewer');
@@ -27,8 +27,17 @@ test('screening stops by the test, and can be reopened', { skip }, async t => {
   await sees(page, /recall is at least 80%, with 95% confidence.*saves you 8 studies, 26%/);
   await audit(page, 'stopping');
   await click(page, 'Close screening');
-  await sees(page, 'Screening stopped after 22 of 30 records');
+  await sees(page, '8 studies were set aside without screening');
   await click(page, 'Reopen screening');
   await sees(page, 'Can you stop?');
+
+  const unchained = await Review.ready(daemon, 1), abstracts = await Screening.add(unchained, { agreement: { mode: 'single' } });
+  await abstracts.decide(await unchained.member('reviewer'), unchained.studies[0]!, 'exclude');
+  const lead = await newProfile(browser);
+  await lead.goto(`${daemon.api}/app/#/projects/${unchained.project}/prisma?token=${unchained.admin.token}`);
+  await sees(lead, 'still count in a form');
+  await audit(lead, 'chain-repair');
+  await click(lead, 'Take only included studies');
+  await lead.getByText('still count in a form').waitFor({ state: 'detached' });
   assert.deepEqual(faults, []);
 });

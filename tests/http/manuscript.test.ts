@@ -72,12 +72,12 @@ test('the lists and the methods agree with the flow, and earlier ones outlast ev
   assert.deepEqual(paragraphs.slice(0, 3), [
     'Records were identified from Embase (n = 10; imported on DAY) and ICTRP (n = 1; imported on DAY). ' +
       '[Add the date on which each source was last searched, and its search strategy.] Duplicates were removed (n = 1).',
-    'Titles and abstracts were screened by one reviewer (n = 6).',
+    'Titles and abstracts were screened by one reviewer (n = 7).',
     // 3 of 4 agree, and chance gives 1/2.
-    'Full texts were assessed by two reviewers (n = 4). In all, 2 reviewers took part. Where reviewers voted independently (n = 4), ' +
+    'Full texts were assessed by two reviewers (n = 5). In all, 2 reviewers took part. Where reviewers voted independently (n = 4), ' +
       "their agreement was 75.0% (Cohen's kappa = 0.50). Disagreements were settled by a person who had not voted (n = 1)."]);
   assert.equal((await read(review, `/profiles/${texts.profile}/agreement`)).pairs[0].cohenKappa, '0.500000');
-  assert.match(paragraphs.at(-1)!, /screened elsewhere \(n = 3\).*removed after screening began \(n = 1\)\. The numbers .* leave them out.*await a decision \(n = 1\)/);
+  assert.match(paragraphs.at(-1)!, /screened elsewhere \(n = 3\).*removed after screening began \(n = 1\)\. The agreement leaves them out.*await a decision \(n = 1\)/);
 
   const earlier = await now(review), bytes = await all(review);
   assert.deepEqual([asAdmin(review, 'included'), asAdmin(review, 'included', '--ris'), asAdmin(review, 'excluded'), asAdmin(review, 'methods')], bytes);

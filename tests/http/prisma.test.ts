@@ -182,7 +182,7 @@ test('a reason stays text in the diagram and the table, and a long one is wrappe
   assert.ok(lines.includes('&lt;/text&gt;&lt;script&gt;&amp;   (n = 1,001)'));
   assert.ok(lines.join('').includes(`${long} (n = 1,000)`) && !lines.some(line => /\P{ASCII}{22}/u.test(line)));
   const rows = parseRecords((await review.admin.get(`${review.path}/prisma.csv`)).text);
-  assert.match(rows.find(row => row['data'] === 'dbr_excluded')!['n']!, /^'=SUM\(1 2\) "x", 1002; [^,;]+, 1001; [^,;]+, 1000$/);
+  assert.match(rows.find(row => row['data'] === 'dbr_excluded')!['n']!, /^’=SUM\(1 2\) ’x’, 1002; [^,;]+, 1001; [^,;]+, 1000$/);
 });
 
 const { path: template, skip } = testData('prisma/PRISMA.csv');

@@ -7,7 +7,7 @@ import { External, idle } from './support/adoption.js';
 import { newKey, type Caller } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
-import { expectFlow } from './support/flow.js';
+import { expectFlow, importCsv } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { merge, split } from './support/merging.js';
 import { expireDaemons } from './support/mongodb.js';
@@ -81,7 +81,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   const later = await ranked(screening, '?recallTarget=0.55');
   assert.deepEqual([later.records, later.stopping!.pSinceArrival, later.stopping!.canStop], [41, '1', false]);
   assert.deepEqual(await screen(ada, 1), [review.studies.at(-1)]);
-  assert.match(await methods(review), /\(n = 22 of 23\).*\(n = 18\) were set aside\. Records that were added later were also screened \(n = 1\)\.\n/);
+  assert.match(await methods(review), /\(n = 21 of 23\).*\(n = 18\) were set aside\. Records that were added later were also screened \(n = 1\)\.\n/);
 
   const token = `${dataOf(daemon)}/token`, run = (verb: string, ...more: string[]) =>
     ctl(['stage', verb, screening.stage, ...more, '--project', review.project, '--server', daemon.api, '--token-file', token]);
@@ -154,7 +154,7 @@ test('the test and the methods follow merges, splits, an undone import and chang
   await body(screening.decide(ada, excluded, 'include', { baseDecision: (await screening.read(ada, excluded)).own!.id }));
   await expectFlow(review, { duplicates: 1, excluded_automatic: 5 });
   for (const text of [await methods(review), (await ranked(screening)).methods!])
-    assert.match(text, /\(n = 6\) were set aside\. \[The number set aside is now 5\..*changed from 6 to 7\./);
+    assert.match(text, /\(n = 6\) were set aside\. \[The number set aside is now 5\./);
 
   await merge(review, included, unseen[2]!);
   await split(review, included);
@@ -164,6 +164,63 @@ test('the test and the methods follow merges, splits, an undone import and chang
   await body(admin.finish(`${path}/ranking/reopen`, { body: { baseVersion: 2 } }));
   await body(admin.finish(`${path}/settings`, { body: { baseVersion: 3, order: 'random' } }));
   assert.match(await methods(review), /in order of predicted relevance.*abstracts\.\n/);
+  await verified(review);
+});
+
+test('skips bar the statement, hand work leaves p alone, and a later vote repeats the test', async () => {
+  const { review, screening, screen, admin, ada } = await setUp('single', 31), ben = await review.member('reviewer');
+  const stopping = async () => (await ranked(screening, '?recallTarget=0.55')).stopping!;
+  await body(screening.decide(ada, review.studies[30]!, 'exclude'));
+  const seen = await screen(ada, 18), unseen = review.studies.filter(study => !seen.includes(study)), before = await stopping();
+  assert.equal(before.canStop, true);
+  await body(ben.post(`${screening.path}/studies/${unseen[0]}/skip`, {}));
+  assert.match((await stopping()).statement, /until the skipped studies are screened \(now 1\)/);
+  await body(screening.decide(ada, unseen[0]!, 'exclude'));
+  await body(admin.post(`${review.path}/studies/${unseen[1]}/remove`, { reason: 'Not a study' }));
+  await merge(review, seen[17]!, unseen[2]!);
+  assert.deepEqual(await stopping(), before);
+
+  await closeScreening(screening, { baseVersion: 1, recallTarget: '0.55' }); // rebuilds the ranking from the studies
+  assert.deepEqual([await stopping(), (await ranked(screening)).closure!.unsupported], [before, undefined]);
+  const cited = await admin.get(`${review.path}/exports/methods.txt`);
+  assert.match(cited.text, /at least 55% with 95% confidence \(p = 0\.0186\)/); // C(12, 5) / C(24, 5)
+  assert.ok(cited.text.includes((await ranked(screening)).methods!));
+  for (const study of seen.slice(0, 3))
+    await body(screening.decide(ada, study, 'exclude', { baseDecision: (await screening.read(ada, study)).own!.id }));
+  assert.equal((await ranked(screening)).closure!.unsupported, true);
+  assert.match(await methods(review), /after 20 of 29 records\. .*\[The stopping test no longer shows a recall of 55%/);
+  assert.equal((await admin.get(`${review.path}/exports/methods.txt?asOf=${cited.headers.get('as-of')}`)).text, cited.text);
+  await verified(review);
+});
+
+test('a record that was set aside is screened when citation searching finds it, and an update counts it', async () => {
+  const review = await Review.create(daemon, 'Trials'), { admin, path } = review, ada = await review.member('reviewer');
+  await review.addStudies([0, 1, 2, 3, 4].map(i => ({ title: `Trial ${i}`, doi: `10.1000/${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });
+  const findAgain = (i: number, query: string) => importCsv(review, `title,doi\nTrial ${i},10.1000/${i}\n`, query);
+  const freeze = async (query = '') => `?previous=${(await body(admin.post(`${path}/prisma/reports${query}`, { name: 'Version' }))).id}`;
+  await body(screening.decide(ada, review.studies[0]!, 'include'));
+  await ranked(screening);
+  await closeScreening(screening, { baseVersion: 1, force: true });
+  await findAgain(1, '?sourceType=citationSearch');
+  assert.equal((await expectFlow(review, { excluded_automatic: 3, dbr_awaiting_screening: 1 })).complete, false);
+  assert.equal(await screenNext(screening, ada, () => true), review.studies[1]);
+
+  const mislabelled = await findAgain(2, '');
+  assert.equal((await expectFlow(review, { excluded_automatic: 3 })).complete, true);
+  const source = `${path}/imports/${mislabelled.id}/source`;
+  await body(admin.post(source, { baseVersion: (await body(admin.get(source))).version, sourceType: 'citationSearch' }));
+  assert.equal((await expectFlow(review, { 'excluded_automatic/Set aside, but also found by other methods': 1 })).complete, false);
+
+  const first = await freeze(), second = await freeze(first);
+  assert.doesNotMatch((await admin.get(`${path}/exports/methods.txt${first}`)).text, /Screening stopped/);
+  await body(admin.finish(`${screening.path}/ranking/reopen`, { body: { baseVersion: 2 } }));
+  for (const study of review.studies.slice(2, 4)) await body(screening.decide(ada, study, 'exclude'));
+  await review.addStudies([{ title: 'A later search' }]);
+  await ranked(screening);
+  await closeScreening(screening, { baseVersion: 3, force: true });
+  for (const previous of [first, second]) await expectFlow(review, { records_excluded: 2, excluded_automatic: 1, previous_studies: 2 }, previous);
+  assert.match((await admin.get(`${path}/exports/methods.txt${second}`)).text, /after 2 of 3 records.*\(n = 1\) were set aside\.\n/);
   await verified(review);
 });
 

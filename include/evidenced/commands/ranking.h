@@ -17,8 +17,8 @@ extern const struct evd_command evd_list_ranked_stages;
 
 struct evd_ranking_page {
     evd_uuid stage;
-    bool scans; /* read the studies after the next two, instead of the queue */
-    int64_t after_key;
+    bool scans;        /* read the studies after the next two, instead of the queue */
+    int64_t after_key; /* its `added_at` */
     evd_uuid after_study;
 
     /* Set by the command, and valid until its call is done. */
@@ -28,6 +28,7 @@ struct evd_ranking_page {
     const struct evd_profile_version *profile;
     const struct evd_ranking_change *const *changes; /* NULL for a scan; else one for each study */
     const struct evd_study *const *studies;
+    const struct evd_ranking_row *rows; /* one for each study */
     size_t count;
 };
 

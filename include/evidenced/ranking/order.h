@@ -10,7 +10,7 @@ struct evd_order *evd_order_new(void);
 void evd_order_free(struct evd_order *order);
 
 /** Adds or updates a study. Keeps no pointer to it. */
-void evd_order_put(struct evd_order *order, const struct evd_stage_rules *rules, const struct evd_study *study);
+void evd_order_put(struct evd_order *order, const struct evd_ranking_row *row, const struct evd_study *study);
 
 /** Empties every row, before all studies are put again. Unchanged texts keep their vectors. */
 void evd_order_clear(struct evd_order *order);

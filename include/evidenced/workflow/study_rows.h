@@ -19,7 +19,8 @@ struct evd_incoming_row {
         const struct evd_study_fingerprint *record;
         const struct evd_study *study;
     } fingerprint, variant, former[EVD_FORMER_FINGERPRINTS];
-    const struct evd_study *stored; /* the matched study */
+    const struct evd_study *stored;        /* the matched study */
+    const struct evd_study_update *recall; /* returns it to screening; NULL unless it is set aside */
 };
 
 struct evd_study_rows {

@@ -201,11 +201,11 @@ static void skip_derive(struct evd_call *call) {
     const struct claiming *state = call->state;
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_skip_request *request = call->request;
-    const struct evd_stage_reviewer skip = {
-        .stage = call->ids.stage, .reviewer = call->caller, .notes = request->notes};
+    struct evd_stage_reviewer skip = {.stage = call->ids.stage, .reviewer = call->caller, .notes = request->notes};
     (void)release_in_stage(call, call->caller);
     struct evd_canonical_summary *summary = evd_summary_change(state->at.update->study, arena);
     const struct evd_stage_reviewer *old = evd_skip_find(state->at.update->study, skip.stage, skip.reviewer);
+    skip.skipped_at = old == NULL ? call->stamp : old->skipped_at;
     if (old == NULL && summary->skips.count == EVD_LIMIT_SUMMARY_MEMBERS) old = summary->skips.items;
     EVD_LIST_PUT(arena, summary->skips, old, &skip);
     finish(call, call->caller);

@@ -72,6 +72,7 @@ const struct evd_pool_entry *evd_ranked_walk_next(struct evd_call *call, struct 
 void evd_claim_mark_drawn(struct evd_call *call, const struct evd_ranked_walk *walk, struct evd_slot slot,
                           struct evd_study *study) {
     if (slot.kind != EVD_SLOT_PROFILE || walk == NULL || walk->head == NULL || walk->head->is_unranked) return;
+    if (walk->rules->settings->closure != NULL) return; /* no sample of the studies that are set aside */
     struct evd_claim claim = *evd_claim_find(study, evd_slot_scope(slot), call->caller);
     claim.is_drawn |= claim.claimed_at == call->now_ms; /* an older claim was only resumed */
     evd_claim_put(study, &claim, evd_call_arena(call));

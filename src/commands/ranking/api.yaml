@@ -50,7 +50,7 @@ types:
       trainedOn: The number of labels behind the stored order.
       curve: Inclusions found against studies screened, at up to 202 points. The labels that were not drawn come first.
       closure: Null unless screening is closed.
-      methods: Sentences for the methods paragraph. Null for random order, and until a study was screened by priority or set aside.
+      methods: The sentences on this stage in `methods.txt`. Null for random order, and until a study was screened by priority or set aside.
   recall_point:
     description: The inclusions among the first labels.
     members: {screened: Labels so far., included: Inclusions among them.}
@@ -60,7 +60,7 @@ types:
       recallTarget: The recall to be shown.
       p: The p-value of the hypothesis that recall is below the target. It may have an exponent.
       pSinceArrival: The p-value from only the labels since the last unscreened study was added or the last batch was opened. Left out unless it is larger.
-      canStop: Both p-values are below 0.05, and no study waits for a batch or an earlier stage.
+      canStop: Both p-values are below 0.05, no study is skipped or undecided, and none waits for a batch or an earlier stage.
       statement: The result in plain words.
   closure_view:
     description: The stopping test when screening was closed.
@@ -75,6 +75,7 @@ types:
       p: The larger of the two p-values.
       targetMet: False if screening was closed with `force` before the test allowed it.
       outdated: The profile was published again and the votes behind this test no longer count. Reopen screening.
+      unsupported: The closure was forced or is outdated, or its test fails on the votes as they are now.
   close_screening_request:
     description: How to close screening.
     members:

@@ -77,6 +77,7 @@ static void close_derive(struct evd_call *call) {
                                             .included = tally->included,
                                             .set_aside = tally->untouched,
                                             .added_until = tally->added_until,
+                                            .opened_at = state->rules->pool == NULL ? 0 : state->rules->pool->opened_at,
                                             .closed_by = call->caller,
                                             .closed_at = call->now_ms};
     publish(call, &closure, EVD_TEXT("Screening was closed."));

@@ -4,6 +4,7 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/workflow/ranking.h"
+#include "evidenced/workflow/ranking_rows.h"
 #include "evidenced/workflow/study_update.h"
 
 #include <assert.h>
@@ -53,9 +54,9 @@ static void page_read(struct evd_call *call) {
         rules != NULL && evd_ranking_is_on(rules->settings) && rules->profile != NULL && page->project != NULL;
     page->rules = is_ranked ? rules : NULL;
     if (page->scans && is_ranked) {
-        const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = page->after_key};
+        const struct evd_value after = {.kind = EVD_VALUE_TIME, .i64 = page->after_key};
         const struct evd_scan scan = {
-            .index = EVD_INDEX_studies, .after = &after, .after_id = page->after_study, .limit = EVD_RANKING_PAGE};
+            .index = EVD_INDEX_all_studies, .after = &after, .after_id = page->after_study, .limit = EVD_RANKING_PAGE};
         evd_reader_scan(call, &scan, (void *)&page->studies, &page->count);
     } else {
         read_changes(call, page);
@@ -64,6 +65,7 @@ static void page_read(struct evd_call *call) {
         EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(rules->profile, rules->profile->published_seq),
                  &page->profile);
     evd_reader_fetch(call);
+    if (is_ranked) page->rows = evd_ranking_rows_read(call, rules, page->studies, page->count, UINT64_MAX);
 }
 
 const struct evd_command evd_read_ranking_page = {.name = "ReadRankingPage",

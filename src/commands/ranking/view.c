@@ -64,7 +64,8 @@ static struct evd_stopping_view *stopping_view_of(const struct evd_ranking_tally
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
-static struct evd_closure_view *closure_view_of(const struct evd_stage_rules *rules, struct evd_arena *arena) {
+static struct evd_closure_view *closure_view_of(const struct evd_stage_rules *rules, const struct evd_ranking *ranking,
+                                                struct evd_arena *arena) {
     const struct evd_screening_closure *closure = rules->settings->closure;
     if (closure == NULL) return NULL;
     const struct evd_closure_view view = {.recall_target = evd_recall_target_text(closure->target_permille, arena),
@@ -76,25 +77,9 @@ static struct evd_closure_view *closure_view_of(const struct evd_stage_rules *ru
                                           .set_aside = closure->set_aside,
                                           .closed_by = closure->closed_by,
                                           .closed_at = closure->closed_at,
-                                          .is_outdated = evd_closure_is_outdated(rules)};
+                                          .is_outdated = evd_closure_is_outdated(rules),
+                                          .is_unsupported = evd_closure_is_unsupported(rules, ranking)};
     return evd_arena_copy(arena, &view, sizeof view);
-}
-
-static struct evd_text methods_of(const struct evd_stage_rules *rules, const struct evd_ranking_tally *tally,
-                                  struct evd_arena *arena) {
-    const struct evd_screening_closure *closure = rules->settings->closure;
-    struct evd_stopping_report report = {.closure = closure,
-                                         .is_outdated = evd_closure_is_outdated(rules),
-                                         .labels = tally->labels,
-                                         .drawn = tally->drawn,
-                                         .set_aside = tally->untouched,
-                                         .included = tally->included};
-    /* The tally does not count later imports separately. methods.txt does. */
-    if (closure != NULL && tally->added_until > closure->added_until) {
-        report.set_aside = closure->set_aside;
-        report.included = closure->included;
-    }
-    return evd_stopping_methods(&report, arena);
 }
 
 static void ranking_derive(struct evd_call *call) {
@@ -106,7 +91,7 @@ static void ranking_derive(struct evd_call *call) {
                                     .state = evd_name_of(is_on ? EVD_RANKING_STARTING : EVD_RANKING_OFF),
                                     .is_current = state->is_current,
                                     .settings_seq = state->rules->settings->seq,
-                                    .closure = closure_view_of(state->rules, arena)};
+                                    .closure = closure_view_of(state->rules, ranking, arena)};
     if (is_on && ranking != NULL && ranking->state.value != EVD_RANKING_STARTING) {
         view.state = ranking->state;
         view.trained_on = ranking->trained_on;
@@ -118,7 +103,7 @@ static void ranking_derive(struct evd_call *call) {
         view.undecided = ranking->tally->undecided;
         view.not_drawn = ranking->tally->labels - ranking->tally->drawn;
         view.stopping = stopping_view_of(ranking->tally, state->target_permille, arena);
-        view.methods = methods_of(state->rules, ranking->tally, arena);
+        view.methods = evd_ranking_methods(state->rules, ranking, arena);
         show_curve(&view, ranking->tally, arena);
     }
     evd_call_receipt(call, &evd_type_ranking_view, &view);

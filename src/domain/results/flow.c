@@ -3,12 +3,13 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/sha256.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/json.h"
 
 #include <assert.h>
 
-enum { MAX_PARTS = 200, MAX_WARNINGS = 18, MAX_REPEAT_WARNINGS = 10, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
+enum { MAX_PARTS = 200, MAX_WARNINGS = 18, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
 enum column { DATABASES, OTHER_METHODS, COLUMNS };
 
 const char *const evd_flow_keys[] = {
@@ -35,7 +36,10 @@ static const enum evd_flow_key of_other_methods[EVD_FLOW_NONE] = {
 
 static const struct evd_text no_label = EVD_TEXT_INIT(EVD_FLOW_NO_LABEL), overflow_label = EVD_TEXT_INIT("Other");
 static const struct evd_flow_result duplicate = {.key = EVD_FLOW_DUPLICATES, .reason = {NULL, 0}},
-                                    unusable = {EVD_FLOW_REMOVED, EVD_TEXT_INIT("Incomplete or unreadable")};
+                                    unusable = {.key = EVD_FLOW_REMOVED,
+                                                .reason = EVD_TEXT_INIT("Incomplete or unreadable")};
+
+#define FOUND_AGAIN_LABEL "Set aside, but also found by other methods"
 
 struct source {
     enum evd_flow_key key;
@@ -44,7 +48,14 @@ struct source {
 };
 
 /* What the previous version of the review made of a study. */
-enum past { WAS_FOUND = 1, WAS_WAITING = 2, WAS_INCLUDED = 4 };
+enum past {
+    WAS_FOUND = 1,
+    WAS_WAITING = 2,
+    WAS_INCLUDED = 4,
+    WAS_EXCLUDED = 8,
+    WAS_SET_ASIDE = 16,
+    WAS_NOT_RETRIEVED = 32
+};
 
 struct counted_study {
     evd_uuid id, merged_into, main_report;
@@ -69,11 +80,12 @@ struct evd_flow_tally {
     bool is_importing;
     struct {
         const struct evd_flow_report *report; /* NULL: this is no update */
-        struct evd_uuid_map waiting, included;
+        struct evd_uuid_map pasts;            /* by study: an enum past, from the newest version that reports it */
         int64_t listed_studies, listed_reports;
         int64_t reopened; /* its records that are counted again */
     } previous;
     int64_t unextracted; /* included studies whose main report is not included */
+    int64_t still_extracted, found_again;
 };
 
 struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena) {
@@ -108,19 +120,55 @@ static bool is_waiting(enum evd_flow_key key) {
            key == EVD_FLOW_OTHER_UNASSESSED;
 }
 
+static bool has_label(struct evd_flow_entry entry, struct evd_text label) {
+    return memcmp(entry.label_hash, evd_flow_entry_of(entry.study, entry.key, label).label_hash,
+                  sizeof entry.label_hash) == 0;
+}
+
+static bool is_in_either_column(enum evd_flow_key key, enum evd_flow_key count) {
+    return key == count || key == of_other_methods[count];
+}
+
+/* 0 for an entry that does not say how the study's screening ended. */
+static unsigned past_of_entry(struct evd_flow_entry entry) {
+    if (evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_REPORTS)) return WAS_INCLUDED;
+    if (is_waiting(entry.key)) return WAS_WAITING;
+    if (is_in_either_column(entry.key, EVD_FLOW_NOT_RETRIEVED)) return WAS_NOT_RETRIEVED;
+    if (is_in_either_column(entry.key, EVD_FLOW_SCREENED_OUT)) return WAS_EXCLUDED;
+    bool is_excluded = is_in_either_column(entry.key, EVD_FLOW_EXCLUDED);
+    if (!is_excluded && !is_in_either_column(entry.key, EVD_FLOW_AUTOMATION)) return 0;
+    if (has_label(entry, EVD_TEXT(EVD_SET_ASIDE_LABEL)) || has_label(entry, EVD_TEXT(FOUND_AGAIN_LABEL)))
+        return WAS_SET_ASIDE;
+    return is_excluded ? WAS_EXCLUDED : 0;
+}
+
+static void put_past(struct evd_flow_tally *tally, evd_uuid study, unsigned past) {
+    if (past != 0 && evd_uuid_map_get(&tally->previous.pasts, study) == NULL)
+        evd_uuid_map_put(&tally->previous.pasts, study, evd_arena_copy(tally->arena, &past, sizeof past));
+}
+
+void evd_flow_add_earlier(struct evd_flow_tally *tally, struct evd_text entries) {
+    assert(tally->previous.report != NULL);
+    struct evd_flow_entry entry;
+    for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
+        memcpy(&entry, entries.bytes + at, sizeof entry);
+        unsigned past = past_of_entry(entry);
+        /* A later version would have listed the study, had it still been included or waiting. */
+        put_past(tally, entry.study, past == WAS_INCLUDED || past == WAS_WAITING ? WAS_FOUND : past);
+    }
+}
+
 void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report,
                            struct evd_text entries) {
     tally->previous.report = report;
-    evd_uuid_map_init(&tally->previous.waiting, tally->arena, EXPECTED_SOURCES);
-    evd_uuid_map_init(&tally->previous.included, tally->arena, EXPECTED_SOURCES);
+    evd_uuid_map_init(&tally->previous.pasts, tally->arena, EXPECTED_STUDIES);
     struct evd_flow_entry entry;
     for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
         memcpy(&entry, entries.bytes + at, sizeof entry);
         bool is_report = evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_REPORTS);
         tally->previous.listed_reports += is_report;
         tally->previous.listed_studies += evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_STUDIES);
-        if (is_report) evd_uuid_map_put(&tally->previous.included, entry.study, tally);
-        if (is_waiting(entry.key)) evd_uuid_map_put(&tally->previous.waiting, entry.study, tally);
+        put_past(tally, entry.study, past_of_entry(entry));
     }
 }
 
@@ -130,8 +178,8 @@ static bool is_previous(const struct evd_flow_tally *tally, int64_t time_ms) {
 
 static unsigned past_of(const struct evd_flow_tally *tally, const struct evd_study *study) {
     if (!is_previous(tally, study->added_at)) return 0;
-    if (evd_uuid_map_get(&tally->previous.included, study->base.id) != NULL) return WAS_FOUND | WAS_INCLUDED;
-    return evd_uuid_map_get(&tally->previous.waiting, study->base.id) != NULL ? WAS_FOUND | WAS_WAITING : WAS_FOUND;
+    const unsigned *past = evd_uuid_map_get(&tally->previous.pasts, study->base.id);
+    return WAS_FOUND | (past == NULL ? 0 : *past);
 }
 
 static struct evd_flow_part *part_of(struct evd_flow_count *count, struct evd_text label, struct evd_arena *arena) {
@@ -215,6 +263,10 @@ bool evd_flow_counts_source(const struct evd_import_source *source) {
     return source == NULL || source->type.value != EVD_FROM_UPDATE;
 }
 
+bool evd_flow_is_other_method(const struct evd_import_source *source) {
+    return source != NULL && column_of(&(struct source){.key = key_of_source(source->type)}) == OTHER_METHODS;
+}
+
 static void warn(struct evd_flow_tally *tally, struct evd_text sentence) {
     assert(tally->warning_count < MAX_WARNINGS);
     tally->warnings[tally->warning_count++] = sentence;
@@ -266,6 +318,7 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
     if (study->removed != NULL) counted->merged_into = study->removed->merged_into;
     tally->studies = counted;
     tally->study_count++;
+    tally->still_extracted += result.is_still_extracted;
     evd_uuid_map_put(&tally->studies_by_id, counted->id, counted);
     if (!counted->source->is_ignored && counted->past == 0) add_record(tally, counted, counted->source);
 }
@@ -296,7 +349,7 @@ void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_s
         [EVD_EXTERNAL_POOLED_REPORTS] = {EVD_FLOW_POOLED_REPORTS, false},
     };
     struct source source = {.key = key_of_source(step->source_type), .name = step->source};
-    struct evd_flow_result result = {kinds[step->kind.value].key, step->reason};
+    struct evd_flow_result result = {.key = kinds[step->kind.value].key, .reason = step->reason};
     /* The meta-analysis covers the whole review, so a correction of it belongs to the update. */
     bool is_pooled = result.key == EVD_FLOW_POOLED_STUDIES || result.key == EVD_FLOW_POOLED_REPORTS;
     if (is_previous(tally, is_pooled ? step->at : begun_ms)) return;
@@ -324,11 +377,24 @@ static bool is_still_included(const struct counted_study *study) {
 static bool is_settled(const struct counted_study *study) {
     if (study->past == 0) return false;
     if (study->result.key == EVD_FLOW_INCLUDED) return is_still_included(study);
-    return (study->past & WAS_WAITING) == 0 && !is_waiting(study->result.key);
+    if ((study->past & WAS_WAITING) != 0 || is_waiting(study->result.key)) return false;
+    if ((study->past & (WAS_INCLUDED | WAS_EXCLUDED)) != 0) return true;
+    if ((study->past & WAS_NOT_RETRIEVED) != 0) return study->result.key == EVD_FLOW_NOT_RETRIEVED;
+    return (study->past & WAS_SET_ASIDE) == 0 || study->result.is_set_aside || study->result.key == EVD_FLOW_REMOVED;
+}
+
+/* Other methods are there to find what the searches and their screening missed. */
+static bool is_found_again(const struct counted_study *study) {
+    return study->result.is_set_aside && study->representative[OTHER_METHODS] != NULL &&
+           (study->representative[DATABASES] != NULL || study->past != 0);
 }
 
 /* One record of a study and its aliases goes on, from a database or register if possible. The rest are duplicates. */
 static void add_primary(struct evd_flow_tally *tally, struct counted_study *study) {
+    if (is_found_again(study)) {
+        study->result.reason = EVD_TEXT(FOUND_AGAIN_LABEL);
+        tally->found_again++;
+    }
     if (study->representative[DATABASES] == NULL && study->representative[OTHER_METHODS] == NULL) {
         add_record(tally, study, study->source);
         tally->previous.reopened += study->past != 0;
@@ -382,7 +448,8 @@ static void add_results(struct evd_flow_tally *tally) {
                 primary->representative[column] = study->representative[column];
     }
     for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
-        if (evd_uuid_is_nil(study->merged_into) && !is_settled(study)) add_primary(tally, study);
+        if (evd_uuid_is_nil(study->merged_into) && (!is_settled(study) || is_found_again(study)))
+            add_primary(tally, study);
     add_all_included(tally);
     for (const struct counted_study *study = tally->studies; study != NULL; study = study->next)
         for (enum column column = DATABASES; column < COLUMNS; column++)
@@ -432,6 +499,20 @@ static void check_links(struct evd_flow_tally *tally) {
                              "counts the same reports."));
 }
 
+static void check_dropped(struct evd_flow_tally *tally) {
+    if (tally->still_extracted > 0)
+        warn(tally,
+             evd_text_print(tally->arena,
+                            "Studies that are not included here, but still count in a form and its results: %lld. Make "
+                            "the form's stage take only the studies included at the last screening stage.",
+                            (long long)tally->still_extracted));
+    if (tally->found_again > 0)
+        warn(tally,
+             evd_text_print(tally->arena,
+                            FOUND_AGAIN_LABEL ": %lld. Reopen screening, screen these records, and close it again.",
+                            (long long)tally->found_again));
+}
+
 static int largest_first(const void *a, const void *b) {
     const struct evd_flow_part *left = a, *right = b;
     return left->n != right->n ? (left->n < right->n) - (left->n > right->n)
@@ -465,6 +546,12 @@ static bool check_entered_counts(struct evd_flow_tally *tally, int64_t most_addi
             warn(tally, evd_text_print(tally->arena, "%s: %lld were entered, but the other numbers allow at most %lld.",
                                        definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
                                        (long long)bounds[i].most));
+    int64_t old_studies = counts[EVD_FLOW_PREVIOUS_STUDIES].n, old_reports = counts[EVD_FLOW_PREVIOUS_REPORTS].n;
+    if ((old_studies == 0) != (old_reports == 0) || old_reports < old_studies)
+        warn(tally, evd_text_print(tally->arena,
+                                   "The previous version has %lld studies in %lld reports. Enter both numbers, with at "
+                                   "least one report for each study.",
+                                   (long long)old_studies, (long long)old_reports));
     return tally->warning_count == before;
 }
 
@@ -474,6 +561,7 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     add_results(tally);
     if (tally->previous.report != NULL) finish_previous(tally);
     check_links(tally);
+    check_dropped(tally);
     /* Additional reports may be recorded before they are included. At least one study remains. */
     int64_t additional = counts[EVD_FLOW_ADDITIONAL_REPORTS].unlisted, most = counts[EVD_FLOW_NEW_STUDIES].n;
     int64_t linked = counts[EVD_FLOW_ADDITIONAL_REPORTS].n - additional;
@@ -491,7 +579,8 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     *ret_entries = evd_buffer_text(&tally->entries);
     int64_t unfinished = counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n +
                          counts[EVD_FLOW_OTHER_UNSCREENED].n + counts[EVD_FLOW_OTHER_UNASSESSED].n;
-    bool is_consistent = check_entered_counts(tally, linked + most) && tally->unextracted == 0;
+    bool is_consistent =
+        check_entered_counts(tally, linked + most) && tally->unextracted == 0 && tally->found_again == 0;
     struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
                             .warnings = {tally->warnings, tally->warning_count},
                             .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},

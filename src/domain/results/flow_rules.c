@@ -85,8 +85,9 @@ static struct evd_flow_result pass(const struct evd_flow_rules *rules, size_t at
     if (position == EVD_POSITION_EXCLUDED) result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
     if (position == EVD_POSITION_WAITING) result.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED;
     if (position == EVD_POSITION_SET_ASIDE) /* at a later step, the record already counts as screened */
-        result = (struct evd_flow_result){is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_AUTOMATION,
-                                          EVD_TEXT(EVD_SET_ASIDE_LABEL)};
+        result = (struct evd_flow_result){.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_AUTOMATION,
+                                          .reason = EVD_TEXT(EVD_SET_ASIDE_LABEL),
+                                          .is_set_aside = true};
     if (evd_position_counts(position)) result = screen(profile, study, is_full_text, arena);
     if (result.key != EVD_FLOW_INCLUDED && is_bypassed(rules, at, study, facts, arena))
         return (struct evd_flow_result){.key = EVD_FLOW_INCLUDED};
@@ -110,17 +111,29 @@ static struct evd_flow_result follow(const struct evd_flow_rules *rules, const s
     return result;
 }
 
+static bool is_in_a_form(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_arena *arena) {
+    const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
+        if (!evd_uuid_is_nil(rules->settings->form) &&
+            evd_position_counts(evd_position_in_stage_form(workflow, rules, &facts, arena)))
+            return true;
+    return false;
+}
+
 struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
                                          struct evd_arena *arena) {
     struct evd_flow_result result = follow(rules, study, arena);
+    bool is_dropped =
+        result.key != EVD_FLOW_INCLUDED && result.key != EVD_FLOW_UNSCREENED && result.key != EVD_FLOW_UNASSESSED;
+    result.is_still_extracted = is_dropped && is_in_a_form(rules->workflow, study, arena);
     if (study->removed == NULL) return result;
     bool was_screened = false;
     for (size_t i = 0; i < rules->count; i++)
         was_screened |= has_votes(&rules->profiles[i], study);
-    if (!was_screened) return (struct evd_flow_result){EVD_FLOW_REMOVED, study->removed->reason};
+    if (!was_screened) return (struct evd_flow_result){.key = EVD_FLOW_REMOVED, .reason = study->removed->reason};
     if (result.key == EVD_FLOW_UNSCREENED)
-        return (struct evd_flow_result){EVD_FLOW_SCREENED_OUT, study->removed->reason};
+        return (struct evd_flow_result){.key = EVD_FLOW_SCREENED_OUT, .reason = study->removed->reason};
     if (result.key == EVD_FLOW_UNASSESSED || result.key == EVD_FLOW_INCLUDED)
-        return (struct evd_flow_result){EVD_FLOW_EXCLUDED, study->removed->reason};
+        return (struct evd_flow_result){.key = EVD_FLOW_EXCLUDED, .reason = study->removed->reason};
     return result;
 }

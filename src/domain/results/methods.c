@@ -16,32 +16,43 @@ static void add_work(struct evd_methods_team *team, struct evd_uuids authors, st
             EVD_LIST_PUT(arena, team->reviewers, NULL, &authors.items[i]);
 }
 
+static bool reviewers_disagreed(const struct evd_methods_votes *votes, const struct evd_profile *profile,
+                                const struct evd_screening_outcome *outcome) {
+    for (size_t i = 1; i < votes->rating_count; i++)
+        if (!evd_uuid_equal(votes->ratings[i].category, votes->ratings[0].category)) return true;
+    if (votes->is_merged) return false;
+    return (outcome->includes > 0 && outcome->excludes > 0) ||
+           (profile->agreement->reasons_must_match && evd_screening_reasons_differ(votes->entry, profile));
+}
+
 static void add_settlement(struct evd_methods_screening *screening, const struct evd_methods_votes *votes,
-                           const struct evd_screening_outcome *outcome) {
-    if (!evd_uuid_is_nil(outcome->adjudication)) {
-        int origin = votes->entry->adjudication->origin.value;
-        screening->overruled += origin == EVD_ADJUDICATION_OVERRULE;
-        screening->by_consensus += origin == EVD_ADJUDICATION_CONSENSUS;
-        screening->by_adjudicator += origin == EVD_NONE_OF_adjudication_origin;
-    } else if (outcome->includes > 0 && outcome->excludes > 0) {
+                           const struct evd_profile *profile, const struct evd_screening_outcome *outcome) {
+    bool is_adjudicated = !evd_uuid_is_nil(outcome->adjudication);
+    int origin = is_adjudicated ? votes->entry->adjudication->origin.value : EVD_NONE_OF_adjudication_origin;
+    if (origin == EVD_ADJUDICATION_OVERRULE)
+        screening->overruled++;
+    else if (!reviewers_disagreed(votes, profile, outcome))
+        screening->other_doubts += is_adjudicated;
+    else if (origin == EVD_ADJUDICATION_CONSENSUS)
+        screening->by_consensus++;
+    else if (is_adjudicated)
+        screening->by_adjudicator++;
+    else if (outcome->includes > 0 && outcome->excludes > 0)
         screening->by_majority++;
-    } else {
-        bool differed = false;
-        for (size_t i = 1; i < votes->rating_count; i++)
-            differed |= !evd_uuid_equal(votes->ratings[i].category, votes->ratings[0].category);
-        screening->by_changed_vote += differed;
-    }
+    else
+        screening->by_changed_vote++;
 }
 
 void evd_methods_add_votes(struct evd_methods_screening *screening, const struct evd_profile *profile,
                            const struct evd_methods_votes *votes, struct evd_arena *scratch) {
     const struct evd_profile_summary *entry = votes->entry;
-    if (entry == NULL || entry->votes.count == 0) return;
+    if (entry == NULL) return;
     int64_t rated = screening->ratings.items;
-    evd_rating_table_add(&screening->ratings, votes->ratings, votes->rating_count);
+    if (!votes->is_removed) evd_rating_table_add(&screening->ratings, votes->ratings, votes->rating_count);
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, scratch);
     if (outcome->final.value != EVD_SCREENING_INCLUDED && outcome->final.value != EVD_SCREENING_EXCLUDED) {
         screening->undecided += screening->ratings.items - rated;
+        screening->removed += votes->is_removed;
         return;
     }
     struct evd_uuids authors = {EVD_NEW_ARRAY(scratch, evd_uuid, entry->votes.count), 0};
@@ -49,7 +60,7 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
         if (evd_vote_counts(&entry->votes.items[i], profile))
             authors.items[authors.count++] = entry->votes.items[i].reviewer;
     add_work(&screening->team, authors, screening->ratings.counters->arena);
-    add_settlement(screening, votes, outcome);
+    add_settlement(screening, votes, profile, outcome);
     screening->adopted += votes->is_adopted;
 }
 
@@ -196,7 +207,7 @@ static void write_agreement(struct evd_buffer *out, const struct evd_methods_scr
                          kappa < 0 && kappa > -0.005 ? 0 : kappa);
 }
 
-static void write_screening(struct evd_buffer *out, const struct evd_methods_screening *screening, bool is_update) {
+static void write_screening(struct evd_buffer *out, const struct evd_methods_screening *screening) {
     const struct share settled[] = {{"by a person who had not voted", screening->by_adjudicator},
                                     {"by a consensus that one of the reviewers recorded", screening->by_consensus},
                                     {"by majority vote", screening->by_majority},
@@ -206,13 +217,15 @@ static void write_screening(struct evd_buffer *out, const struct evd_methods_scr
         start = evd_text_print(out->arena, "%s against “" EVD_TEXT_FMT "”", start, EVD_TEXT_ARG(screening->name)).bytes;
     if (screening->team.reviewers.count == 0) evd_buffer_print(out, "%s [no decision is final yet]. ", start);
     write_team(out, start, &screening->team);
+    const struct share removed = {"removed before a decision", screening->removed},
+                       doubts = {"such as Maybe votes or duplicates with different outcomes", screening->other_doubts};
+    write_shares(out, "The exclusions also count records that were", &removed, 1);
     struct evd_text priority = evd_stopping_methods(&screening->priority, out->arena);
     if (priority.size_bytes > 0) evd_buffer_print(out, EVD_TEXT_FMT " ", EVD_TEXT_ARG(priority));
-    if (priority.size_bytes > 0 && is_update)
-        evd_buffer_print(out, "[The numbers on priority screening include the earlier version. Say so.] ");
     write_agreement(out, screening);
     write_gap(out, "The agreement includes records without a final decision", screening->undecided, "Settle them.");
     write_shares(out, "Disagreements were settled", settled, COUNT(settled));
+    write_shares(out, "A further decision settled other doubts,", &doubts, 1);
     write_gap(out, "The reviewers' decision was overruled", screening->overruled, "Say by whom and why.");
     write_gap(out, "Some of these decisions were made in another tool", screening->adopted,
               "Name it, and say whether the reviewers were independent.");
@@ -246,8 +259,8 @@ static void write_gaps(struct evd_buffer *out, const struct evd_methods *methods
               counts[EVD_FLOW_SCREENED].unlisted + counts[EVD_FLOW_OTHER_SCREENED_OUT].unlisted +
                   counts[EVD_FLOW_OTHER_SOUGHT].unlisted,
               "Describe how.");
-    write_gap(out, "The flow diagram also counts studies that were removed after screening began", methods->removed,
-              "The numbers of reviewers and their agreement leave them out. Say why they were removed.");
+    write_gap(out, "Some of these studies were removed after screening began", methods->removed,
+              "The agreement leaves them out. Say why they were removed.");
     write_gap(out, "Records still await a decision",
               counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n + counts[EVD_FLOW_OTHER_UNSCREENED].n +
                   counts[EVD_FLOW_OTHER_UNASSESSED].n,
@@ -262,7 +275,7 @@ void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out
     assert(methods->flow->counts.count == EVD_FLOW_NONE);
     write_sources(out, methods);
     for (size_t i = 0; i < methods->screening_count; i++)
-        write_screening(out, &methods->screenings[i], !evd_uuid_is_nil(methods->flow->previous));
+        write_screening(out, &methods->screenings[i]);
     for (size_t i = 0; i < methods->form_count; i++)
         write_form(out, &methods->forms[i]);
     write_gaps(out, methods);

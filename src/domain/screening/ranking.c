@@ -3,12 +3,11 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/claim.h"
 #include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
-#include <assert.h>
-#include <limits.h>
 #include <stdlib.h>
 
 _Static_assert(EVD_LIMIT_IMPORT_BATCH *(24 + EVD_RANKED_STAGES) + 100 <= EVD_LIMIT_WRITES,
@@ -16,11 +15,11 @@ _Static_assert(EVD_LIMIT_IMPORT_BATCH *(24 + EVD_RANKED_STAGES) + 100 <= EVD_LIM
 
 /* A fill ends after every command that read older definitions, so the rows are read once more then. */
 evd_uuid evd_ranking_fingerprint(const struct evd_stage_rules *rules) {
-    return evd_made_id("ranking", rules->settings->stage, evd_pool_fingerprint(rules), evd_pool_is_filled(rules));
+    return evd_made_id("ranking/2", rules->settings->stage, evd_pool_fingerprint(rules), evd_pool_is_filled(rules));
 }
 
-void evd_ranking_row_set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
-                               const struct evd_profile *profile, struct evd_arena *arena) {
+static void set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
+                      const struct evd_profile *profile, struct evd_arena *arena) {
     row->is_untouched = entry->outcome == NULL;
     if (entry->votes.count == 0) return;
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
@@ -43,35 +42,59 @@ static void set_offer(struct evd_ranking_row *row, const struct evd_pool_entry *
     row->is_offered = entry->random_key != 0 && entry->only_for.count == 0;
     if (!row->is_offered) return;
     row->reviewers = (uint16_t)entry->reviewers.count;
-    row->is_skipped = entry->skipped_by.count > 0;
-    if (row->is_skipped) row->not_for = entry->skipped_by.items[0];
+    if (entry->skipped_by.count > 0) row->not_for = entry->skipped_by.items[0];
     if (row->reviewers > 0) row->not_for = entry->reviewers.items[0];
 }
 
-struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, const struct evd_study *study,
-                                          struct evd_arena *arena) {
-    struct evd_ranking_row row = {.study = study == NULL ? evd_uuid_nil() : study->base.id};
-    if (!evd_study_is_there(study) || rules->profile == NULL) return row;
+static bool is_skipped(const struct evd_study *study, evd_uuid stage) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->skips.count; i++)
+        if (evd_uuid_equal(summary->skips.items[i].stage, stage)) return true;
+    return false;
+}
+
+static struct evd_ranking_row row_of_present(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                             struct evd_arena *arena) {
+    struct evd_ranking_row row = {.study = study->base.id, .added_at = study->added_at};
     struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
     enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
     if (position == EVD_POSITION_WAITING)
         row.is_unavailable = evd_position_for_profile(rules->workflow, rules->settings->requires_include, &facts,
                                                       arena) != EVD_POSITION_SET_ASIDE;
+    if (position == EVD_POSITION_NOT_RETRIEVED) row.left_at = UINT64_MAX;
     if (position < EVD_POSITION_SET_ASIDE) return row;
     row.is_record = true;
-    row.added_at = study->added_at;
     row.random_key = study->random_key;
-    evd_ranking_row_set_label(&row, evd_screening_find(study, rules->settings->profile), rules->profile, arena);
-    set_offer(&row, evd_pool_entry_of(rules, study, arena));
+    set_label(&row, evd_screening_find(study, rules->settings->profile), rules->profile, arena);
+    if (row.label != EVD_UNLABELLED && row.drawn_at == 0) row.left_at = UINT64_MAX;
+    row.is_skipped = is_skipped(study, rules->settings->stage);
+    row.is_set_aside = position == EVD_POSITION_SET_ASIDE &&
+                       evd_position_for_profile(rules->workflow, rules->settings->profile, &facts, arena) == position;
+    if (rules->stage != NULL) set_offer(&row, evd_pool_entry_of(rules, study, arena));
     row.is_unavailable = position == EVD_POSITION_NOT_OPENED && row.label == EVD_UNLABELLED;
+    return row;
+}
+
+struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                          struct evd_arena *arena) {
+    struct evd_ranking_row row = {.study = study == NULL ? evd_uuid_nil() : study->base.id};
+    if (study == NULL || rules->profile == NULL) return row;
+    if (evd_study_is_there(study)) return row_of_present(rules, study, arena);
+    struct evd_study present = *study;
+    present.removed = NULL;
+    const struct evd_ranking_row before = row_of_present(rules, &present, arena);
+    row.added_at = study->added_at;
+    if (before.is_record || before.left_at != 0)
+        row.left_at = (evd_stamp)(study->removed->at + 1) << EVD_STAMP_COUNTER_BITS;
     return row;
 }
 
 bool evd_ranking_rows_equal(const struct evd_ranking_row *a, const struct evd_ranking_row *b) {
     return a->is_record == b->is_record && a->label == b->label && a->drawn_at == b->drawn_at &&
-           a->is_untouched == b->is_untouched && a->is_undecided == b->is_undecided &&
-           a->is_unavailable == b->is_unavailable && a->is_offered == b->is_offered && a->is_skipped == b->is_skipped &&
-           a->reviewers == b->reviewers && evd_uuid_equal(a->not_for, b->not_for);
+           a->left_at == b->left_at && a->is_set_aside == b->is_set_aside && a->is_untouched == b->is_untouched &&
+           a->is_undecided == b->is_undecided && a->is_unavailable == b->is_unavailable &&
+           a->is_offered == b->is_offered && a->is_skipped == b->is_skipped && a->reviewers == b->reviewers &&
+           evd_uuid_equal(a->not_for, b->not_for);
 }
 
 evd_stamp evd_ranking_drawn_at(const struct evd_study *study, const struct evd_profile *profile, evd_uuid reviewer,
@@ -100,43 +123,6 @@ typedef const struct evd_ranking_row *row_pointer;
 static int by_draw(const void *left, const void *right) {
     row_pointer a = *(const row_pointer *)left, b = *(const row_pointer *)right;
     return a->drawn_at != b->drawn_at ? ORDER_OF(a->drawn_at, b->drawn_at) : evd_uuid_compare(a->study, b->study);
-}
-
-struct evd_ranking_tally *evd_ranking_tally_of(const struct evd_ranking_row *rows, size_t count, int64_t opened_at,
-                                               struct evd_arena *arena) {
-    struct evd_ranking_tally *tally = EVD_NEW(arena, struct evd_ranking_tally);
-    row_pointer *drawn = EVD_NEW_ARRAY(arena, row_pointer, count + 1);
-    int64_t arrived_at = opened_at;
-    uint64_t checksum = 0;
-    for (row_pointer row = rows; row < rows + count; row++) {
-        tally->records += row->is_record;
-        tally->labels += row->label != EVD_UNLABELLED;
-        tally->included += row->label == EVD_LABEL_INCLUDED;
-        tally->untouched += row->is_untouched;
-        tally->undecided += row->is_undecided;
-        tally->unavailable += row->is_unavailable;
-        checksum += evd_ranking_row_checksum(row);
-        if (row->drawn_at != 0) drawn[tally->drawn++] = row;
-        if (row->added_at > tally->added_until) tally->added_until = row->added_at;
-        if (row->label == EVD_UNLABELLED && row->added_at > arrived_at) arrived_at = row->added_at;
-    }
-    size_t size_bytes = ((size_t)tally->drawn + CHAR_BIT - 1) / CHAR_BIT;
-    uint8_t *bits = EVD_NEW_ARRAY(arena, uint8_t, size_bytes + 1);
-    qsort((void *)drawn, (size_t)tally->drawn, sizeof(row_pointer), by_draw);
-    for (size_t i = 0; i < (size_t)tally->drawn; i++) {
-        if (drawn[i]->label == EVD_LABEL_INCLUDED) bits[i / CHAR_BIT] |= 1U << (i % CHAR_BIT);
-        tally->drawn_since_arrival += evd_stamp_ms(drawn[i]->drawn_at) >= arrived_at;
-    }
-    tally->drawn_labels = (struct evd_text){(const char *)bits, size_bytes};
-    tally->checksum = (int64_t)(checksum & INT64_MAX);
-    return tally;
-}
-
-bool evd_ranking_tally_includes(const struct evd_ranking_tally *tally, int64_t place) {
-    assert(place >= 0 && place < tally->drawn);
-    size_t byte = (size_t)place / CHAR_BIT;
-    return byte < tally->drawn_labels.size_bytes &&
-           ((uint8_t)tally->drawn_labels.bytes[byte] >> ((size_t)place % CHAR_BIT) & 1U) != 0;
 }
 
 static int by_random_key(const void *left, const void *right) {

@@ -40,10 +40,13 @@ static bool is_split(const struct evd_screening_outcome *tally) {
     return tally->includes > 0 && tally->excludes > 0;
 }
 
-static int64_t votes_needed(const struct evd_agreement *agreement, const struct evd_screening_outcome *tally) {
+int64_t evd_agreement_quorum(const struct evd_agreement *agreement) {
     if (agreement->mode.value == EVD_AGREEMENT_SINGLE) return 1;
-    if (agreement->mode.value == EVD_AGREEMENT_MAJORITY) return agreement->reviewers;
-    return agreement->mode.value == EVD_AGREEMENT_TIE_BREAK && is_split(tally) ? 3 : 2;
+    return agreement->mode.value == EVD_AGREEMENT_MAJORITY ? agreement->reviewers : 2;
+}
+
+static int64_t votes_needed(const struct evd_agreement *agreement, const struct evd_screening_outcome *tally) {
+    return evd_agreement_quorum(agreement) + (agreement->mode.value == EVD_AGREEMENT_TIE_BREAK && is_split(tally));
 }
 
 static struct evd_screening_outcome tally_of(const struct evd_profile_summary *entry,
@@ -63,7 +66,7 @@ static bool gives_reason(const struct evd_vote *vote, const struct evd_profile *
     return evd_vote_counts(vote, profile) && vote->reason.size_bytes > 0;
 }
 
-static bool reasons_differ(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+bool evd_screening_reasons_differ(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
     const struct evd_vote *first = NULL;
     for (size_t i = 0; i < entry->votes.count; i++) {
         const struct evd_vote *vote = &entry->votes.items[i];
@@ -74,6 +77,17 @@ static bool reasons_differ(const struct evd_profile_summary *entry, const struct
     return false;
 }
 
+bool evd_screening_is_unsure(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    bool has_maybe = false;
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        const struct evd_vote *vote = &entry->votes.items[i];
+        if (!evd_vote_counts(vote, profile) || vote->verdict.value != EVD_VERDICT_INCLUDE) continue;
+        if (!vote->unsure) return false;
+        has_maybe = true;
+    }
+    return has_maybe;
+}
+
 static enum evd_screening_result candidate_of(const struct evd_profile_summary *entry,
                                               const struct evd_profile *profile,
                                               const struct evd_screening_outcome *tally) {
@@ -81,9 +95,13 @@ static enum evd_screening_result candidate_of(const struct evd_profile_summary *
     bool by_majority = mode == EVD_AGREEMENT_TIE_BREAK || mode == EVD_AGREEMENT_MAJORITY;
     if (tally->includes + tally->excludes < tally->needed) return EVD_SCREENING_PENDING;
     if (by_majority ? tally->includes == tally->excludes : is_split(tally)) return EVD_SCREENING_CONFLICT;
-    if (tally->includes > tally->excludes) return EVD_SCREENING_INCLUDED;
-    return profile->agreement->reasons_must_match && reasons_differ(entry, profile) ? EVD_SCREENING_CONFLICT
-                                                                                    : EVD_SCREENING_EXCLUDED;
+    if (tally->includes > tally->excludes)
+        return profile->agreement->unsure_is_conflict && evd_screening_is_unsure(entry, profile)
+                   ? EVD_SCREENING_CONFLICT
+                   : EVD_SCREENING_INCLUDED;
+    return profile->agreement->reasons_must_match && evd_screening_reasons_differ(entry, profile)
+               ? EVD_SCREENING_CONFLICT
+               : EVD_SCREENING_EXCLUDED;
 }
 
 static enum evd_screening_result result_of(const struct evd_vote *vote) {

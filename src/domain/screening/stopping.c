@@ -1,5 +1,6 @@
 #include "evidenced/domain/screening/stopping.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 
 #include <assert.h>
@@ -46,17 +47,32 @@ static double at_most(int64_t hits, int64_t misses, int64_t draws, int64_t k) {
     return 1 - lower_tail(misses, hits, draws, draws - k - 1);
 }
 
-double evd_stopping_p(const struct evd_ranking_tally *tally, int64_t drawn, int64_t target_permille) {
+/* The newest run of departures, which it removes from `rest`. Zeroed if there is none. */
+static struct evd_ranking_departures pop_departures(struct evd_text *rest) {
+    struct evd_ranking_departures run = {0};
+    if (rest->size_bytes < sizeof run) return run;
+    rest->size_bytes -= sizeof run;
+    memcpy(&run, rest->bytes + rest->size_bytes, sizeof run);
+    return run;
+}
+
+/* Over the tails within the newest `drawn` labels; 1 without any, and 0 when too few records remain. */
+static double p_of(const struct evd_ranking_tally *tally, int64_t drawn, int64_t included, int64_t target_permille) {
     assert(target_permille > 0 && drawn <= tally->drawn);
-    int64_t remaining = tally->records - tally->labels;
-    int64_t missed = tally->included * PERMILLE / target_permille + 1 - tally->included;
-    if (missed > remaining) return 0;
+    int64_t undrawn = tally->records - tally->labels;
+    int64_t missed = included * PERMILLE / target_permille + 1 - included;
+    if (missed > undrawn) return 0;
+    struct evd_text rest = tally->departures;
+    struct evd_ranking_departures run = pop_departures(&rest);
     double p = 1;
     for (int64_t n = 1, k = 0; n <= drawn; n++) {
-        k += evd_ranking_tally_includes(tally, tally->drawn - n);
-        /* Of the tails with k includes, the longest has the smallest probability. */
-        if (n < drawn && !evd_ranking_tally_includes(tally, tally->drawn - n - 1)) continue;
-        double tail = at_most(missed + k, remaining + n - missed - k, n, k);
+        int64_t first = tally->drawn - n;
+        k += evd_ranking_tally_includes(tally, first);
+        for (; run.draws_before > first; run = pop_departures(&rest))
+            undrawn += run.count;
+        /* Of the tails with the same includes and departures, the longest has the smallest probability. */
+        if (n < drawn && run.draws_before < first && !evd_ranking_tally_includes(tally, first - 1)) continue;
+        double tail = at_most(missed + k, undrawn + n - missed - k, n, k);
         if (tail < p) p = tail;
     }
     return p;
@@ -64,9 +80,11 @@ double evd_stopping_p(const struct evd_ranking_tally *tally, int64_t drawn, int6
 
 struct evd_stopping evd_stopping_test(const struct evd_ranking_tally *tally, int64_t target_permille) {
     struct evd_stopping test = {.target_permille = target_permille,
-                                .p = evd_stopping_p(tally, tally->drawn, target_permille),
-                                .p_since_arrival = evd_stopping_p(tally, tally->drawn_since_arrival, target_permille)};
-    test.can_stop = tally->labels > 0 && tally->unavailable == 0 && test.p_since_arrival < significance;
+                                .p = p_of(tally, tally->drawn, tally->included, target_permille),
+                                .p_since_arrival = p_of(tally, tally->drawn_since_arrival,
+                                                        tally->included - tally->included_before, target_permille)};
+    test.can_stop = tally->labels > 0 && tally->unavailable == 0 && tally->skipped == 0 && tally->undecided == 0 &&
+                    test.p_since_arrival < significance;
     return test;
 }
 
@@ -87,6 +105,13 @@ struct evd_text evd_stopping_statement(const struct evd_ranking_tally *tally, st
         return evd_text_print(arena,
                               "The test does not hold while studies wait for a batch or an earlier stage (now %lld).",
                               (long long)tally->unavailable);
+    if (tally->skipped > 0)
+        return evd_text_print(arena, "The test does not hold until the skipped studies are screened (now %lld).",
+                              (long long)tally->skipped);
+    if (tally->undecided > 0 && test.p_since_arrival < significance)
+        return evd_text_print(arena,
+                              "The test does not hold while studies await another vote or are in conflict (now %lld).",
+                              (long long)tally->undecided);
     if (tally->labels > 0 && test.p < significance)
         return evd_text_print(arena,
                               "Keep screening: studies arrived after screening began, and the votes since then do not "
@@ -100,13 +125,41 @@ bool evd_closure_is_outdated(const struct evd_stage_rules *rules) {
     return closure != NULL && rules->profile != NULL && closure->profile_seq < rules->profile->counted_from_seq;
 }
 
-void evd_stopping_report_add(struct evd_stopping_report *report, const struct evd_ranking_row *row) {
-    if (row->label == EVD_UNLABELLED) return;
-    bool is_later = report->closure != NULL && row->added_at > report->closure->added_until;
-    report->labels++;
+bool evd_closure_is_unsupported(const struct evd_stage_rules *rules, const struct evd_ranking *ranking) {
+    const struct evd_screening_closure *closure = rules->settings->closure;
+    if (closure == NULL) return false;
+    return !closure->is_met || evd_closure_is_outdated(rules) || (ranking != NULL && ranking->tally->fails_retest);
+}
+
+void evd_stopping_report_init(struct evd_stopping_report *report, const struct evd_stage_rules *rules,
+                              struct evd_arena *arena) {
+    *report = (struct evd_stopping_report){.is_outdated = evd_closure_is_outdated(rules)};
+    if (rules->settings->closure == NULL) return;
+    struct evd_screening_closure closure = *rules->settings->closure;
+    closure.p = evd_text_copy(arena, closure.p);
+    report->closure = evd_arena_copy(arena, &closure, sizeof closure);
+    evd_ranking_counter_init(&report->tested, arena);
+}
+
+void evd_stopping_report_add(struct evd_stopping_report *report, const struct evd_ranking_row *row, bool is_previous) {
+    bool is_tested = report->closure != NULL && row->added_at <= report->closure->added_until;
+    bool is_labelled = row->label != EVD_UNLABELLED;
+    if (is_tested) evd_ranking_counter_add(&report->tested, row);
+    if (is_previous) {
+        report->previous_labels += is_tested && is_labelled;
+        report->previous_set_aside += row->is_set_aside;
+        return;
+    }
+    report->labels += is_labelled;
     report->drawn += row->drawn_at != 0;
-    report->later_labels += is_later;
-    report->included += !is_later && row->label == EVD_LABEL_INCLUDED;
+    report->set_aside += row->is_set_aside;
+    report->later_labels += is_labelled && report->closure != NULL && !is_tested;
+}
+
+struct evd_stopping evd_stopping_retest(const struct evd_stopping_report *report, struct evd_arena *arena) {
+    assert(report->closure != NULL);
+    return evd_stopping_test(evd_ranking_counter_tally(&report->tested, report->closure->opened_at, arena),
+                             report->closure->target_permille);
 }
 
 static void write_order(struct evd_buffer *out, const struct evd_stopping_report *report) {
@@ -118,48 +171,75 @@ static void write_order(struct evd_buffer *out, const struct evd_stopping_report
                           "abstracts. ");
 }
 
-static void write_closure(struct evd_buffer *out, const struct evd_screening_closure *closure) {
-    double p = strtod(evd_text_copy(out->arena, closure->p).bytes, NULL);
-    evd_buffer_print(out,
-                     "Screening stopped after %lld of %lld records, %s the statistical stopping criterion of "
-                     "Callaghan and Müller-Hansen (2020) ",
-                     (long long)closure->labels, (long long)closure->records, closure->is_met ? "when" : "although");
+static void write_criterion(struct evd_buffer *out, const struct evd_screening_closure *closure, double p) {
+    evd_buffer_print(out, ", %s the statistical stopping criterion of Callaghan and Müller-Hansen (2020) ",
+                     closure->is_met ? "when" : "although");
     if (!closure->is_met && p < significance)
-        evd_buffer_print(out, "did not apply, because some records had not been available for screening. ");
+        evd_buffer_print(out, "did not apply, because some records were unavailable, skipped or undecided");
     else
-        evd_buffer_print(out, "%s a recall of at least %g%% with 95%% confidence (%s). ",
+        evd_buffer_print(out, "%s a recall of at least %g%% with 95%% confidence (%s)",
                          closure->is_met ? "indicated" : "did not indicate", percent_of(closure->target_permille),
                          p < smallest_reported ? "p < 0.001" : evd_text_print(out->arena, "p = %.3g", p).bytes);
-    evd_buffer_print(out, "The unscreened records (n = %lld) were set aside. ", (long long)closure->set_aside);
 }
 
-static void write_changes(struct evd_buffer *out, const struct evd_stopping_report *report) {
+/* A recall is claimed only while the test shows it. */
+static void write_stop(struct evd_buffer *out, const struct evd_stopping_report *report, struct evd_stopping retest) {
     const struct evd_screening_closure *closure = report->closure;
+    int64_t set_aside = closure->set_aside - report->previous_set_aside;
+    evd_buffer_print(out, "Screening stopped after %lld of %lld records",
+                     (long long)(closure->labels - report->previous_labels),
+                     (long long)(closure->records - report->previous_labels - report->previous_set_aside));
+    if (!closure->is_met)
+        write_criterion(out, closure, strtod(closure->p.bytes, NULL));
+    else if (retest.can_stop)
+        write_criterion(out, closure, retest.p_since_arrival);
+    evd_buffer_print(out, ". The unscreened records (n = %lld) were set aside. ", (long long)set_aside);
     if (report->later_labels > 0)
         evd_buffer_print(out, "Records that were added later were also screened (n = %lld). ",
                          (long long)report->later_labels);
-    if (report->set_aside != closure->set_aside)
+    if (report->set_aside != set_aside)
         evd_buffer_print(out, "[The number set aside is now %lld. Say what changed it.] ",
                          (long long)report->set_aside);
-    if (report->included != closure->included)
-        evd_buffer_print(
-            out,
-            "[The inclusions behind the test have changed from %lld to %lld. Reopen screening and close it "
-            "again to repeat the test.] ",
-            (long long)closure->included, (long long)report->included);
 }
 
-struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena) {
+static void write_closure(struct evd_buffer *out, const struct evd_stopping_report *report,
+                          struct evd_stopping retest) {
+    if (report->set_aside > 0) write_stop(out, report, retest);
+    if (report->closure->is_met && !retest.can_stop)
+        evd_buffer_print(
+            out,
+            "[The stopping test no longer shows a recall of %g%%. Settle any undecided records, or reopen screening.] ",
+            percent_of(retest.target_permille));
+}
+
+static struct evd_text methods_of(const struct evd_stopping_report *report, struct evd_stopping retest,
+                                  struct evd_arena *arena) {
     if (report->is_outdated)
         return EVD_TEXT("[Priority screening was stopped on votes that no longer count. Reopen it.]");
     struct evd_buffer out;
     evd_buffer_init(&out, arena, METHODS_BYTES);
     if (report->drawn > 0) write_order(&out, report);
-    if (report->closure != NULL && (report->closure->set_aside > 0 || report->set_aside > 0)) {
-        write_closure(&out, report->closure);
-        write_changes(&out, report);
-    }
+    if (report->closure != NULL && report->set_aside + report->previous_set_aside > 0)
+        write_closure(&out, report, retest);
     struct evd_text text = evd_buffer_text(&out);
     if (text.size_bytes == 0) return (struct evd_text){0};
     return (struct evd_text){text.bytes, text.size_bytes - 1}; /* without the last space */
+}
+
+struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena) {
+    return methods_of(report, report->closure == NULL ? (struct evd_stopping){0} : evd_stopping_retest(report, arena),
+                      arena);
+}
+
+struct evd_text evd_ranking_methods(const struct evd_stage_rules *rules, const struct evd_ranking *ranking,
+                                    struct evd_arena *arena) {
+    const struct evd_screening_closure *closure = rules->settings->closure;
+    if (closure != NULL && ranking->trained_at > closure->closed_at) return ranking->tally->methods;
+    struct evd_stopping_report report;
+    evd_stopping_report_init(&report, rules, arena);
+    report.labels = ranking->tally->labels;
+    report.drawn = ranking->tally->drawn;
+    if (closure == NULL) return evd_stopping_methods(&report, arena);
+    report.set_aside = closure->set_aside; /* this is the tally that it was closed with */
+    return methods_of(&report, evd_stopping_test(ranking->tally, closure->target_permille), arena);
 }

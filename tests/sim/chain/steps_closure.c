@@ -21,7 +21,7 @@ static void train(struct chain *chain) {
     struct asked *scan = run_internal(chain, &evd_read_ranking_page, &all);
     struct evd_order *order = evd_order_new();
     for (size_t i = 0; i < all.count; i++)
-        evd_order_put(order, all.rules, all.studies[i]);
+        evd_order_put(order, &all.rows[i], all.studies[i]);
     const struct evd_order_result result = evd_order_rank(order, all.rules, all.project->name, EVD_TEXT(""));
     const struct evd_ranking ranking = {.trainer = person(OBSERVER),
                                         .fingerprint = evd_ranking_fingerprint(all.rules),

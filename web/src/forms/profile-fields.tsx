@@ -20,10 +20,9 @@ export function editedProfile(definition: Definition, data: FormData): Schemas['
     ...definition.agreement,
     consensus: data.has('consensus'),
     reasonsMustMatch: data.has('reasonsMustMatch'),
+    unsureIsConflict: data.has('unsureIsConflict'),
   };
   const reasonRequired = data.has('reasonRequired');
-  if (reasonRequired && exclusionReasons.length === 0)
-    throw new Error('Add an exclusion reason, or do not require one.');
   return {
     ...definition,
     criteria: textOf(data, 'criteria') || undefined,
@@ -37,6 +36,10 @@ export function editedProfile(definition: Definition, data: FormData): Schemas['
 export function ProfileFields({ definition, nextVersion }: { definition: Definition; nextVersion: number }) {
   const [reasons, setReasons] = useState(definition.exclusionReasons ?? []);
   const added = useRef(reasons.length);
+  function newId(): string {
+    const id = `v${nextVersion}-reason-${++added.current}`;
+    return reasons.some((reason) => reason.id === id) ? newId() : id;
+  }
   return (
     <div class="columns">
       <div class="stack">
@@ -55,6 +58,10 @@ export function ProfileFields({ definition, nextVersion }: { definition: Definit
           <input type="checkbox" name="reasonsMustMatch" defaultChecked={definition.agreement.reasonsMustMatch} />
           <span>Different exclusion reasons are a conflict</span>
         </label>
+        <label class="choice">
+          <input type="checkbox" name="unsureIsConflict" defaultChecked={definition.agreement.unsureIsConflict} />
+          <span>Maybes alone are a conflict, not an inclusion</span>
+        </label>
       </div>
       <div>
         <LabelList
@@ -62,7 +69,7 @@ export function ProfileFields({ definition, nextVersion }: { definition: Definit
           hint="A reworded reason keeps its studies."
           noun="Exclusion reason"
           items={reasons}
-          newId={() => `v${nextVersion}-reason-${++added.current}`}
+          newId={newId}
           namePrefix={REASON_PREFIX}
           onChange={setReasons}
         />

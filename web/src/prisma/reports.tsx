@@ -6,9 +6,9 @@ import { dateTime } from '../ui/format';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../ui/layout';
-import { flowPicture } from './flow-picture';
 import { FlowScope, useAsOf } from './flow-scope';
 import { whyNotFinal } from './not-final';
+import { ChainRepair } from '../stages/chain-repair';
 
 /** The diagram's two columns use the same labels. */
 const stepOf = (key: string, label: string) => (key.startsWith('other_') ? `${label} (other methods)` : label);
@@ -55,10 +55,11 @@ export function PrismaPage() {
             {flow.warnings?.map((warning) => (
               <Note tone="warn">{warning}</Note>
             ))}
+            {!report && <ChainRepair onRepaired={page.reload} />}
             <img
               class="diagram"
               alt="PRISMA flow diagram. Its numbers are in the table below."
-              src={flowPicture(diagram)}
+              src={`data:image/svg+xml,${encodeURIComponent(diagram)}`}
             />
             <details>
               <summary>The numbers as a table</summary>

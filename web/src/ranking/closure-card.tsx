@@ -11,9 +11,15 @@ export function ClosureCard({ closure, onReopen }: Props) {
     <Card title="Screening is closed">
       <p>
         On {dateTime(closure.closedAt)}, {setAside} set aside without screening. PRISMA shows them as set aside by
-        automation. Studies that had a vote, and studies imported later, are still screened.
+        automation. Studies that had a vote, were imported later, or are found again by citation searching are still
+        screened.
       </p>
       {!closure.targetMet && <Note tone="warn">Screening was closed before the test allowed it.</Note>}
+      {closure.unsupported && closure.targetMet && !closure.outdated && (
+        <Note tone="warn">
+          The test no longer supports this stop. Settle any undecided studies, or reopen screening.
+        </Note>
+      )}
       {closure.outdated && (
         <Note tone="warn">The criteria changed, and the votes behind the test no longer count. Reopen screening.</Note>
       )}

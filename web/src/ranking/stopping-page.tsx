@@ -72,7 +72,9 @@ export function StoppingPage({ stage }: { stage: Schemas['StageView'] }) {
             </Card>
             {ranking.methods && (
               <Card title="For the methods section">
-                <p>{ranking.methods}</p>
+                <p>
+                  The <a href={link('exports')}>draft of your methods</a> describes the order and how screening ended.
+                </p>
               </Card>
             )}
           </>

@@ -22,16 +22,20 @@ export function NewStagePage() {
   // Kept, so that a second attempt does not leave unused criteria behind.
   const profileId = useRef<string>();
 
-  async function createProfile(name: string): Promise<string> {
-    const { id, version } = await api.post('/profiles', {}, { name, definition: { agreement: agreementOf(size) } });
+  async function createProfile(name: string, isFullText: boolean): Promise<string> {
+    const agreement = { ...agreementOf(size), unsureIsConflict: isFullText };
+    const { id, version } = await api.post('/profiles', {}, { name, definition: { agreement } });
     await api.post('/profiles/{profile}/publications', { profile: id }, { baseVersion: version });
     return id;
   }
 
   async function create(data: FormData) {
     const name = textOf(data, 'name');
-    const work = formId ? { formId } : { profileId: (profileId.current ??= await createProfile(name)) };
-    await api.post('/stages', {}, { name, ...work, requiresInclude: textOf(data, 'requiresInclude') || undefined });
+    const requiresInclude = textOf(data, 'requiresInclude') || undefined;
+    const work = formId
+      ? { formId }
+      : { profileId: (profileId.current ??= await createProfile(name, Boolean(requiresInclude))) };
+    await api.post('/stages', {}, { name, ...work, requiresInclude });
     await refresh();
     navigate(link('stages'));
   }

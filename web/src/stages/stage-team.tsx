@@ -24,7 +24,7 @@ async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize)
   const { definition, draft, version } = await api.get('/profiles/{profile}', { profile });
   if (draft || !definition)
     throw new Error('The criteria have unpublished changes. Publish them under “Forms and criteria” first.');
-  const agreement = { ...agreementOf(size), reasonsMustMatch: definition.agreement.reasonsMustMatch };
+  const agreement = { ...definition.agreement, reviewers: undefined, ...agreementOf(size) };
   const edit = { baseVersion: version, definition: { ...definition, agreement } };
   const edited = await api.post('/profiles/{profile}/draft', { profile }, edit);
   await api.post('/profiles/{profile}/publications', { profile }, { baseVersion: edited.version });

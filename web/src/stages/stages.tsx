@@ -9,6 +9,7 @@ import { count } from '../ui/format';
 import { useRead } from '../ui/query';
 import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
+import { ChainRepair } from './chain-repair';
 import { OperationProgress } from '../ui/operation';
 import { applyTemplate } from './template';
 
@@ -95,7 +96,7 @@ function Completion({ stage, members }: Props) {
 function StageCard({ stage, members }: Props) {
   const { api, link, refresh } = useProject(),
     ids = { stage: stage.id },
-    progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', ids));
+    progress = useRead(['progress', stage.id, stage.settingsVersion], () => api.get('/stages/{stage}/progress', ids));
   const columns = [
     ...(stage.profileId
       ? ([
@@ -178,6 +179,7 @@ export function StagesPage() {
         </a>
       }
     >
+      <ChainRepair />
       {stages.length === 0 && (
         <Card>
           <Empty>This project has no stages yet.</Empty>

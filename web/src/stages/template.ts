@@ -84,7 +84,7 @@ export async function applyTemplate(api: ProjectApi, size: TeamSize, criteria: s
   for (const name of ['Title and abstract', 'Full text']) {
     const definition: Schemas['ProfileDefinitionInput'] = {
       criteria: criteria || undefined,
-      agreement: agreementOf(size),
+      agreement: { ...agreementOf(size), unsureIsConflict: name === 'Full text' },
       exclusionReasons: REASONS,
       reasonRequired: name === 'Full text',
     };

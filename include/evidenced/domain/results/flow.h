@@ -45,6 +45,8 @@ bool evd_flow_rules_init(struct evd_flow_rules *rules, const struct evd_workflow
 struct evd_flow_result {
     enum evd_flow_key key;
     struct evd_text reason;
+    bool is_set_aside;
+    bool is_still_extracted; /* the flow drops the study, but the stage of a form holds it */
 };
 
 /**
@@ -63,6 +65,8 @@ struct evd_text evd_flow_label(struct evd_text text);
 bool evd_flow_counts_import(const struct evd_operation *import);
 /** False for a file that only updates records. An import without a source (NULL) is a database search. */
 bool evd_flow_counts_source(const struct evd_import_source *source);
+/** Is it a website, an organisation or citation searching? source: may be NULL. */
+bool evd_flow_is_other_method(const struct evd_import_source *source);
 
 /* Counts records, added in the order of these functions. It copies what it needs. */
 struct evd_flow_tally;
@@ -70,6 +74,8 @@ struct evd_flow_tally;
 struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena);
 /** Makes the flow an update of a frozen report, which has these packed entries. Borrows the report. */
 void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report, struct evd_text entries);
+/** If that report is itself an update: the entries of each version before it, newest first. */
+void evd_flow_add_earlier(struct evd_flow_tally *tally, struct evd_text entries);
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source);
 void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation);
 void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *study, struct evd_flow_result result);

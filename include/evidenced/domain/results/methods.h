@@ -22,7 +22,9 @@ struct evd_methods_screening {
     bool is_full_text;
     struct evd_methods_team team;
     int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, overruled, adopted;
-    int64_t undecided; /* in the ratings, but without a final outcome */
+    int64_t other_doubts; /* adjudicated, although no reviewers disagreed */
+    int64_t removed;      /* at this step, without a final outcome */
+    int64_t undecided;    /* in the ratings, but without a final outcome */
     struct evd_rating_table ratings;
 };
 
@@ -56,7 +58,9 @@ struct evd_methods_votes {
     const struct evd_profile_summary *entry; /* NULL: the study is in no stage of the profile */
     const struct evd_rating *ratings;        /* the independent verdicts */
     size_t rating_count;
-    bool is_adopted, is_set_aside;
+    bool is_adopted;
+    bool is_removed; /* after its first vote */
+    bool is_merged;  /* the votes were cast on several records */
 };
 
 /** Count one study. Only its ratings count while it has no final outcome. What is kept goes to the ratings' arena. */

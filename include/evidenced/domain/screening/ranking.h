@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_RANKING_H
 #define EVIDENCED_DOMAIN_RANKING_H
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/domain/stages/admission.h"
 
 enum {
@@ -24,21 +25,22 @@ struct evd_ranking_row {
     evd_uuid study;
     evd_uuid not_for;   /* one reviewer who worked on it or skipped it, or nil */
     evd_stamp drawn_at; /* 0: unlabelled, hand-picked, adopted, or voted on in random order */
+    evd_stamp left_at;  /* when it stopped being unscreened, other than by a draw that counts; else 0 */
     int64_t added_at, random_key;
     enum evd_label label; /* the settled outcome; until then, included if any vote includes it */
     float score;          /* set by the model */
     uint16_t reviewers;   /* who worked on it */
     bool is_record;       /* in the stage or set aside: counts towards the test's population */
     bool is_untouched, is_undecided, is_unavailable, is_offered, is_skipped;
+    bool is_set_aside; /* in every stage of the profile */
 };
 
-/** study: NULL gives the row of a study that counts nowhere. */
+/**
+ * study: NULL gives the row of a study that counts nowhere. `left_at` is an upper bound, which evd_ranking_rows_read
+ * makes exact. The rules may be those of an earlier time.
+ */
 struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, const struct evd_study *study,
                                           struct evd_arena *arena);
-
-/** Sets `label`, `drawn_at`, `is_undecided` and `is_untouched` of a zeroed row from a study's votes. */
-void evd_ranking_row_set_label(struct evd_ranking_row *row, const struct evd_profile_summary *entry,
-                               const struct evd_profile *profile, struct evd_arena *arena);
 
 /** Compares all that can change in one study, except the score. */
 bool evd_ranking_rows_equal(const struct evd_ranking_row *a, const struct evd_ranking_row *b);
@@ -53,7 +55,24 @@ evd_stamp evd_ranking_drawn_at(const struct evd_study *study, const struct evd_p
 /** The row's term of a tally's checksum, which is their sum modulo 2^63. */
 uint64_t evd_ranking_row_checksum(const struct evd_ranking_row *row);
 
+/* Builds a tally from rows in any order. */
+struct evd_ranking_counter {
+    struct evd_ranking_tally tally;
+    struct evd_buffer events;
+    int64_t arrived_at; /* of the newest unscreened record */
+};
+
+/* An element of a tally's `departures`. */
+struct evd_ranking_departures {
+    uint32_t draws_before, count;
+};
+
+void evd_ranking_counter_init(struct evd_ranking_counter *counter, struct evd_arena *arena);
+void evd_ranking_counter_add(struct evd_ranking_counter *counter, const struct evd_ranking_row *row);
+
 /** opened_at: when the stage's last batch was opened, or 0. */
+struct evd_ranking_tally *evd_ranking_counter_tally(const struct evd_ranking_counter *counter, int64_t opened_at,
+                                                    struct evd_arena *arena);
 struct evd_ranking_tally *evd_ranking_tally_of(const struct evd_ranking_row *rows, size_t count, int64_t opened_at,
                                                struct evd_arena *arena);
 

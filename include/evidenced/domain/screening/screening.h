@@ -22,6 +22,15 @@ bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid r
 /** Does the vote count under the profile's publication policy? False for NULL. */
 bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile);
 
+/** Do some Includes count, all of which are Maybes? */
+bool evd_screening_is_unsure(const struct evd_profile_summary *entry, const struct evd_profile *profile);
+
+/** Do the votes that count give more than one exclusion reason? */
+bool evd_screening_reasons_differ(const struct evd_profile_summary *entry, const struct evd_profile *profile);
+
+/** The votes that a study needs if they agree. */
+int64_t evd_agreement_quorum(const struct evd_agreement *agreement);
+
 /**
  * The outcome of the entry's votes under the profile as it is now. The candidate result is Pending until the agreement
  * mode has its votes. The final result is the first of these that applies:

@@ -5,7 +5,8 @@
  * With r includes among s labels of N records and a recall target t, the target is missed only if at least
  * floor(r / t) + 1 - r includes are unscreened. For each tail of the drawn labels, the test takes the hypergeometric
  * probability of so few includes in that tail if it were a random sample. p is the smallest of these. Drawing the
- * likely inclusions first makes the test conservative.
+ * likely inclusions first makes the test conservative. A tail is a sample of the records that were unscreened when it
+ * began, including those that have since been removed or picked by hand.
  */
 #ifndef EVIDENCED_DOMAIN_STOPPING_H
 #define EVIDENCED_DOMAIN_STOPPING_H
@@ -18,14 +19,11 @@ enum { EVD_DEFAULT_RECALL_PERMILLE = 950 };
 int64_t evd_recall_target_parse(struct evd_text text);
 struct evd_text evd_recall_target_text(int64_t target_permille, struct evd_arena *arena);
 
-/** p over the tails within the newest `drawn` labels; 1 without any, and 0 when too few records remain. */
-double evd_stopping_p(const struct evd_ranking_tally *tally, int64_t drawn, int64_t target_permille);
-
 struct evd_stopping {
     int64_t target_permille;
     double p;
-    double p_since_arrival; /* at least p: labels from before a study arrived are no sample of a population with it */
-    bool can_stop;          /* both are below 0.05, and every unscreened study could have been drawn */
+    double p_since_arrival; /* at least p: only the draws and inclusions since the last unscreened study arrived */
+    bool can_stop;          /* both are below 0.05, and no study is unavailable, skipped or undecided */
 };
 
 struct evd_stopping evd_stopping_test(const struct evd_ranking_tally *tally, int64_t target_permille);
@@ -39,23 +37,38 @@ struct evd_text evd_stopping_statement(const struct evd_ranking_tally *tally, st
 /** Do the votes that the stage's closure rests on no longer count? False without a closure. */
 bool evd_closure_is_outdated(const struct evd_stage_rules *rules);
 
-/* How a profile's studies were screened, as they are now. */
+/** Was the stage's closure forced, is it outdated, or does its test now fail? False without one. ranking: may be NULL.
+ */
+bool evd_closure_is_unsupported(const struct evd_stage_rules *rules, const struct evd_ranking *ranking);
+
+/* How a stage's studies were screened, as they are now. Zeroed, it reports nothing. */
 struct evd_stopping_report {
     const struct evd_screening_closure *closure; /* NULL: screening is open */
     bool is_outdated;
-    int64_t labels, drawn;
-    int64_t set_aside;
-    int64_t included;     /* among the studies that were there at the closure */
-    int64_t later_labels; /* of the studies added since */
+    int64_t labels, drawn, set_aside;
+    int64_t later_labels;                        /* of the studies added since the closure */
+    int64_t previous_labels, previous_set_aside; /* in the closure's counts, but not in this update of the review */
+    struct evd_ranking_counter tested;           /* the studies that were there at the closure */
 };
 
-/** Counts one study, given its label and `added_at`. */
-void evd_stopping_report_add(struct evd_stopping_report *report, const struct evd_ranking_row *row);
+/** Copies what it needs to the arena. */
+void evd_stopping_report_init(struct evd_stopping_report *report, const struct evd_stage_rules *rules,
+                              struct evd_arena *arena);
+
+/** Counts one study. is_previous: an earlier version of the review has reported it. */
+void evd_stopping_report_add(struct evd_stopping_report *report, const struct evd_ranking_row *row, bool is_previous);
+
+/** The closure's test, on the labels that its studies have now. There must be a closure. */
+struct evd_stopping evd_stopping_retest(const struct evd_stopping_report *report, struct evd_arena *arena);
 
 /**
  * Sentences for a methods paragraph: the order, how screening ended, and in square brackets what has changed since.
  * No bytes if no study was drawn by priority and none was set aside.
  */
 struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena);
+
+/** The same from a stored ranking, which may not have seen the latest closing or reopening yet. */
+struct evd_text evd_ranking_methods(const struct evd_stage_rules *rules, const struct evd_ranking *ranking,
+                                    struct evd_arena *arena);
 
 #endif

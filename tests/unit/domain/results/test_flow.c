@@ -99,12 +99,15 @@ END_TEST
 
 START_TEST(a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_reports) {
     static const enum evd_external_step_kind kinds[] = {EVD_EXTERNAL_POOLED_STUDIES, EVD_EXTERNAL_POOLED_REPORTS,
-                                                        EVD_EXTERNAL_ADDITIONAL_REPORTS, EVD_EXTERNAL_PREVIOUS_STUDIES};
+                                                        EVD_EXTERNAL_ADDITIONAL_REPORTS, EVD_EXTERNAL_PREVIOUS_STUDIES,
+                                                        EVD_EXTERNAL_PREVIOUS_REPORTS};
     static const struct {
-        int64_t counts[4];
+        int64_t counts[5];
         size_t warnings;
-    } cases[] = {{{0, 0, 0, 0}, 0}, {{2, 2, 0, 0}, 0}, {{50, 0, 0, 0}, 1}, {{50, 50, 0, 0}, 2},  {{2, 1, 0, 0}, 1},
-                 {{1, 2, 1, 0}, 0}, {{2, 2, 1, 0}, 1}, {{0, 0, 2, 0}, 1},  {{50, 50, 0, 48}, 0}, {{1, 3, 0, 0}, 1}};
+    } cases[] = {{{0, 0, 0, 0}, 0},        {{2, 2, 0, 0}, 0}, {{50, 0, 0, 0}, 1},   {{50, 50, 0, 0}, 2},
+                 {{2, 1, 0, 0}, 1},        {{1, 2, 1, 0}, 0}, {{2, 2, 1, 0}, 1},    {{0, 0, 2, 0}, 1},
+                 {{50, 50, 0, 48, 48}, 0}, {{0, 0, 0, 5}, 1}, {{0, 0, 0, 5, 4}, 1}, {{0, 0, 0, 0, 4}, 1},
+                 {{1, 3, 0, 0}, 1}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct evd_text entries;
         evd_arena_init(&arena, 16 * EVD_MIB);

@@ -198,13 +198,14 @@ END_TEST
 START_TEST(the_methods_claim_no_stop_and_no_p_that_does_not_apply) {
     struct evd_screening_closure closure = {.target_permille = 950, .p = EVD_TEXT("0.01"), .records = 9, .labels = 9};
     struct evd_stopping_report report = {.closure = &closure, .labels = 9};
+    evd_ranking_counter_init(&report.tested, &arena);
     ck_assert_ptr_null(evd_stopping_methods(&report, &arena).bytes);
     closure.records = 12;
     closure.set_aside = report.set_aside = 3;
     ck_assert_str_eq(evd_text_copy(&arena, evd_stopping_methods(&report, &arena)).bytes,
                      "Screening stopped after 9 of 12 records, although the statistical stopping criterion of "
-                     "Callaghan and Müller-Hansen (2020) did not apply, because some records had not been available "
-                     "for screening. The unscreened records (n = 3) were set aside.");
+                     "Callaghan and Müller-Hansen (2020) did not apply, because some records were unavailable, "
+                     "skipped or undecided. The unscreened records (n = 3) were set aside.");
     report.is_outdated = true;
     ck_assert(evd_text_starts_with(evd_stopping_methods(&report, &arena), EVD_TEXT("[Priority screening was stopped")));
     evd_arena_done(&arena);
