@@ -9178,6 +9178,7 @@ paths:
               - report
               - supplement
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       requestBody:
         required: true
         content:
@@ -9227,6 +9228,7 @@ paths:
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
             - `ValidationFailed`: The content is not valid.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9244,6 +9246,7 @@ paths:
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
                   - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -9255,6 +9258,7 @@ paths:
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                     ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9262,7 +9266,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: UploadFile
@@ -9283,6 +9320,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
     get:
       operationId: listFiles
@@ -9530,6 +9569,7 @@ paths:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/File"
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
       responses:
         "200":
           description: The receipt of the committed command.
@@ -9563,6 +9603,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `LockNotHeld`: The lock is not held.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9578,6 +9619,7 @@ paths:
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/LockNotHeld"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -9587,6 +9629,7 @@ paths:
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9594,7 +9637,40 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          $ref: "#/components/responses/UnavailableToWrite"
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
         default:
           $ref: "#/components/responses/Transport"
       x-command: DeleteFile
@@ -9612,6 +9688,8 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
         - OutOfMemory
   /v1/projects/{project}/file-storage:
     get:

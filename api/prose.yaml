@@ -623,7 +623,7 @@ outcomes:
     do: Wait `Retry-After` seconds and send the same request with the same key.
   StoreFull:
     means: The store is out of disk space. The draft is safe.
-    when: The disk is nearly full. Reading still works.
+    when: The disk is nearly full. Uploads and imports are refused first. Reading still works.
     do: Keep the user's input, suggest contacting an administrator, and retry after `Retry-After` seconds.
   StoreCorrupt:
     means: A record is damaged. Nothing was changed.

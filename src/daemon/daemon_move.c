@@ -64,8 +64,18 @@ static void pass_batch(struct move *move) {
     move->done += (int64_t)move->batch.count;
 }
 
+/* The store reads a chunk whose bytes are lost as an empty one. */
+static bool is_damaged_chunk(struct move *move, size_t at) {
+    const struct evd_image *image = &move->batch.images[at];
+    struct evd_file_chunk chunk = {0};
+    return move->batch.keys[at].in == EVD_IN_FILE_CHUNK &&
+           evd_bson_decode(&evd_type_file_chunk, image->bson, image->size_bytes, &move->arena, &chunk) == EVD_DECODED &&
+           chunk.bytes.size_bytes == 0;
+}
+
 static bool survey_source(struct move *move) {
     struct evd_sha256_running digest;
+    bool has_damaged_file = false;
     evd_sha256_begin(&digest);
     (void)fputs("Reading the embedded store.\n", move->out);
     do {
@@ -74,11 +84,15 @@ static bool survey_source(struct move *move) {
         for (size_t i = 0; i < move->batch.count; i++) {
             if (evd_type_of_collection(move->batch.keys[i].in) == NULL)
                 return evd_daemon_fail(move->error, "A newer version wrote this store. Move it with that version.");
+            has_damaged_file |= is_damaged_chunk(move, i);
             evd_sha256_add(&digest, &move->batch.keys[i], sizeof(struct evd_key));
             evd_sha256_add(&digest, move->batch.images[i].bson, move->batch.images[i].size_bytes);
         }
         pass_batch(move);
     } while (move->batch.count > 0);
+    if (has_damaged_file)
+        (void)fputs("Some full texts are damaged or missing. After the move, `evidencectl verify` names them.\n",
+                    move->out);
     move->digest = evd_sha256_so_far(&digest);
     move->total = move->done;
     return true;

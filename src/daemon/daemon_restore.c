@@ -100,7 +100,7 @@ static bool record_in_mongodb(struct evd_store *store, struct evd_restore *decla
 
 /* It gets its name when it is whole: a daemon that starts after a crash must not take half of it. */
 static int restore(const char *data, const char *from, char *ret_error) {
-    char said[EVD_EMBEDDED_ERROR_BYTES] = "", target[PATH_BYTES], parts[PATH_BYTES];
+    char said[EVD_EMBEDDED_ERROR_BYTES] = "", checked[EVD_EMBEDDED_ERROR_BYTES], target[PATH_BYTES], parts[PATH_BYTES];
     const struct evd_embedded_options options = {
         .directory = parts, .catalogue = evd_catalogue_stored(), .clock = evd_clock_system()};
     struct stat there;
@@ -108,10 +108,12 @@ static int restore(const char *data, const char *from, char *ret_error) {
     (void)snprintf(parts, sizeof parts, "%s/store.restoring", data);
     if (lstat(target, &there) == 0)
         return failed(ret_error, target, "there is a store already; restore into an empty directory");
+    if (!evd_embedded_check_backup(from, checked)) return failed(ret_error, from, checked);
     if (!evd_embedded_restore(&options, from, said)) return failed(ret_error, from, said);
     if (!record_in_embedded(parts, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG, ret_error)) return 1;
     if (rename(parts, target) != 0 || !sync_directory(data)) return failed(ret_error, target, strerror(errno));
-    (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%s", said);
+    (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.480s%s%.260s", said,
+                   said[0] != '\0' && checked[0] != '\0' ? " " : "", checked);
     return 0;
 }
 

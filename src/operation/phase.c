@@ -182,6 +182,10 @@ static const struct evd_command run_phase = {
     .derive = run_derive,
 };
 
+/* For the deletion of a project, which frees space. */
+static const struct evd_command run_phase_in_reserve = {EVD_JOB_COMMAND("RunPhase"), .uses_reserve = true,
+                                                        .read = run_read, .refuse = run_refuse, .derive = run_derive};
+
 static void drain_derive(struct evd_call *call) {
     evd_step_of(call)->after.drained = true;
 }
@@ -197,7 +201,9 @@ static const struct evd_command drain = {
 
 void evd_phase_next(struct evd_driven *driven, struct evd_step *ret_step) {
     bool must_drain = driven->stand.phase == EVD_PHASE_DRAINING && !driven->stand.drained;
-    ret_step->command = must_drain ? &drain : &run_phase;
+    const struct evd_command *run =
+        driven->plan->kind == EVD_OPERATION_PROJECT_DELETION ? &run_phase_in_reserve : &run_phase;
+    ret_step->command = must_drain ? &drain : run;
     ret_step->name = "phase";
     ret_step->number = (uint64_t)driven->stand.next_batch;
 }

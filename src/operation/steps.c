@@ -85,6 +85,7 @@ static void take_over_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_take_over_operation = {
     .name = "TakeOverOperation",
+    .uses_reserve = true,
     .commit = EVD_COMMIT_SWAP,
     .scope = EVD_WRITES_OPERATION,
     .of_service = true,

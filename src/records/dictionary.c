@@ -1,5 +1,7 @@
 #include "evidenced/records/dictionary.h"
 
+#include "evidenced/records/keys.h"
+
 #define EVD_NAMES(s)                  static const char *const names_of_##s[] = {NULL,
 #define EVD_NAME(s, enumerator, text) text,
 #define EVD_NAMES_END(s)                                                                                               \
@@ -41,11 +43,15 @@ static const struct evd_index indexes[EVD_INDEX_COUNT] = {
 };
 
 const struct evd_catalogue *evd_catalogue_stored(void) {
+    static const struct evd_file_layout files = {.contents = EVD_IN_FILE_CONTENT,
+                                                 .chunks = EVD_IN_FILE_CHUNK,
+                                                 .content_id = evd_file_content_id,
+                                                 .chunk_id = evd_content_chunk_id};
     static const struct evd_catalogue catalogue = {.collection_names = collection_names,
                                                    .collection_count = sizeof collection_names / sizeof(char *),
                                                    .indexes = indexes,
                                                    .index_count = EVD_INDEX_COUNT,
-                                                   .chunks = EVD_IN_FILE_CHUNK};
+                                                   .files = &files};
     return &catalogue;
 }
 

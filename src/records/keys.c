@@ -93,6 +93,20 @@ evd_uuid evd_exposure_id(evd_uuid session_version, evd_uuid revision) {
     return of_two("exposure", session_version, revision);
 }
 
+evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256) {
+    const struct evd_text parts[] = {evd_uuid_part(&project), sha256};
+    return evd_uuid_derive("fileContent", parts, 2);
+}
+
+evd_uuid evd_content_chunk_id(evd_uuid content, int64_t begun_at, int64_t number) {
+    evd_uuid id = content;
+    for (unsigned byte = 0; byte < 6; byte++)
+        id.bytes[byte] = (uint8_t)((uint64_t)begun_at >> (40 - 8 * byte));
+    id.bytes[14] = (uint8_t)((uint64_t)number >> 8U);
+    id.bytes[15] = (uint8_t)number;
+    return id;
+}
+
 evd_uuid evd_operation_id(evd_uuid project, evd_uuid caller, evd_uuid key) {
     struct evd_text parts[] = {evd_uuid_part(&project), evd_uuid_part(&caller), evd_uuid_part(&key)};
     return evd_uuid_derive("operation", parts, 3);

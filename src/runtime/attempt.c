@@ -8,6 +8,7 @@
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/stamp.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
@@ -154,6 +155,17 @@ static bool is_blocked_by_archive(const struct evd_call *call) {
            !command->when_archived;
 }
 
+/* Uploads stop well before the disk is full, so that they cannot stop other work. A body that is yet to come needs
+ * room in the spool too. */
+static struct evd_outcome refuse_upload(const struct evd_call *call) {
+    if (!call->command->references || call->command->commit == EVD_COMMIT_READ) return evd_ok();
+    uint64_t size_bytes = call->parts.committed > 0 ? 0 : call->body.size_bytes + 2 * (uint64_t)call->precheck_bytes;
+    if (evd_store_has_room(call->runtime->options.store, size_bytes)) return evd_ok();
+    return (struct evd_outcome){.code = EVD_STORE_IS_FULL,
+                                .detail = EVD_TEXT("The server's disk has too little space for uploads and imports. "
+                                                   "Ask the operator to free some.")};
+}
+
 static struct evd_outcome refuse(struct evd_call *call) {
     const struct evd_command *command = call->command;
     struct evd_outcome outcome = refuse_locked(call);
@@ -168,7 +180,8 @@ static struct evd_outcome refuse(struct evd_call *call) {
     if (is_blocked_by_archive(call))
         return evd_refused(EVD_REASON_ENROLMENT,
                            EVD_TEXT("This project is archived and read-only. An administrator can unarchive it."));
-    outcome = evd_locking_refuse(call);
+    outcome = refuse_upload(call);
+    if (outcome.code == EVD_OK) outcome = evd_locking_refuse(call);
     if (outcome.code != EVD_OK) return outcome;
     return command->refuse == NULL ? evd_ok() : command->refuse(call);
 }
@@ -205,24 +218,40 @@ static bool is_late(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock) >= call->deadline_ms;
 }
 
-static void count_file_bytes(const struct evd_call *call) {
+static int64_t content_bytes(struct evd_call *call, struct evd_image image) {
+    struct evd_file_content content = {0};
+    int64_t chunked_bytes = 0;
+    if (image.size_bytes == 0 ||
+        evd_bson_decode(&evd_type_file_content, image.bson, image.size_bytes, evd_call_arena(call), &content) !=
+            EVD_DECODED ||
+        __builtin_mul_overflow(content.chunk_count, content.chunk_bytes, &chunked_bytes))
+        return 0;
+    return chunked_bytes < content.size_bytes ? chunked_bytes : content.size_bytes;
+}
+
+/* By how much the writes change the bytes of stored files. */
+static int64_t file_growth(struct evd_call *call) {
+    int64_t growth_bytes = 0;
     for (size_t i = 0; i < call->writes->count; i++) {
         const struct evd_write *write = &call->writes->items[i];
-        if (write->key.in != EVD_IN_FILE_CHUNK) continue;
-        call->runtime->file_bytes_stored += write->after.size_bytes;
-        call->runtime->file_bytes_freed += write->before.size_bytes;
+        if (write->key.in == EVD_IN_FILE_CONTENT)
+            growth_bytes += content_bytes(call, write->after) - content_bytes(call, write->before);
     }
+    return growth_bytes;
 }
 
 /* Whoever asked is told by the deadline, whether the fate is known or not: others wait for the lane. */
 static enum evd_store_status commit(struct evd_call *call) {
     struct evd_txn *txn = call->reads->txn;
+    int64_t growth_bytes = file_growth(call);
+    if (call->command->uses_reserve || call->command->uses_sign_in) evd_txn_use_reserve(txn);
     struct evd_store_result result = evd_txn_commit(txn, call->writes->items, call->writes->count);
     for (unsigned again = 0; result.status == EVD_STORE_UNKNOWN && again < COMMITS_ASKED_AGAIN && !is_late(call);
          again++)
         result = evd_txn_commit_again(txn, call->deadline_ms);
     if (result.status == EVD_STORE_OK) EVD_CALL_CRASH_POINT(call, COMMIT_KNOWN);
-    if (result.status == EVD_STORE_OK) count_file_bytes(call);
+    if (result.status == EVD_STORE_OK && growth_bytes > 0) call->runtime->file_bytes_stored += (uint64_t)growth_bytes;
+    if (result.status == EVD_STORE_OK && growth_bytes < 0) call->runtime->file_bytes_freed += (uint64_t)-growth_bytes;
     int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
     call->runtime->last_commit_ms[activity_bucket(call->ids.project)] = now_ms;
     if (!evd_uuid_is_nil(call->ids.project)) call->runtime->last_activity_ms = now_ms;

@@ -9,11 +9,19 @@
 
 enum { MEMBER_BYTES = 8192, LIST_ITEMS = 20 };
 
+/* The file that the call deletes, if somebody else uploaded it. */
+static const struct evd_study_file *colleagues_file(const struct evd_call *call) {
+    if (call->command->scope != EVD_WRITES_FILES || call->command->method != EVD_COMMAND_DELETE) return NULL;
+    const struct evd_key key = {.project = call->ids.project, .id = call->ids.file, .in = EVD_IN_STUDY_FILE};
+    const struct evd_study_file *file = evd_reads_find(call->reads, key)->record;
+    return evd_uuid_equal(file->uploaded_by, call->caller) ? NULL : file;
+}
+
 static bool is_audited(const struct evd_call *call) {
     const struct evd_command *command = call->command;
     if (command->path == NULL || evd_uuid_is_nil(call->ids.project)) return false;
     if (command->needs == EVD_CAN_ADMINISTER || call->effects.is_audited) return true;
-    if (command->scope != EVD_WRITES_DEFINITIONS) return false;
+    if (command->scope != EVD_WRITES_DEFINITIONS) return colleagues_file(call) != NULL;
     for (size_t i = 0; i < call->writes->count; i++)
         if (call->writes->items[i].key.in == EVD_IN_MEMBERSHIP) return true;
     return evd_command_is_ledgered(command); /* the others change a person's own inbox or preferences */
@@ -77,6 +85,16 @@ static void add_query(const struct evd_call *call, struct evd_buffer *to, struct
     }
 }
 
+/* Its id alone would name nothing after the deletion. */
+static void add_file(const struct evd_study_file *file, struct evd_buffer *to) {
+    char study[EVD_UUID_TEXT_BYTES + 1];
+    if (file == NULL) return;
+    evd_uuid_format(file->study, study);
+    evd_buffer_print(to, "\"studyId\":\"%s\",\"name\":", study);
+    evd_json_write_string(file->name, to);
+    evd_buffer_add_byte(to, ',');
+}
+
 static struct evd_text request_of(struct evd_call *call) {
     const struct evd_type *type = call->command->references ? NULL : call->command->request;
     struct evd_buffer json, omitted;
@@ -86,6 +104,7 @@ static struct evd_text request_of(struct evd_call *call) {
     for (size_t i = 0; type != NULL && i < type->field_count; i++)
         if (!add_member(&type->fields[i], call->request, &json)) add_omitted(&omitted, type->fields[i].key);
     add_query(call, &json, &omitted);
+    add_file(colleagues_file(call), &json);
     struct evd_text names = evd_buffer_text(&omitted);
     if (names.size_bytes > 0) evd_buffer_print(&json, "\"omitted\":[" EVD_TEXT_FMT "],", EVD_TEXT_ARG(names));
     if (json.size_bytes > 1) json.size_bytes--; /* the last comma */

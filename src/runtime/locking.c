@@ -19,8 +19,12 @@ bool evd_runtime_is_clustered(const struct evd_runtime *runtime) {
     return runtime->options.fleet != NULL || runtime->options.is_lock_node;
 }
 
-bool evd_command_is_fenceable(const struct evd_command *command) {
+static bool takes_study_lane(const struct evd_command *command) {
     return command->scope == EVD_WRITES_STUDY && command->lanes == evd_lane_of_study;
+}
+
+bool evd_command_is_fenceable(const struct evd_command *command) {
+    return takes_study_lane(command) || command->scope == EVD_WRITES_FILES;
 }
 
 #define WITH_CAUSE(outcome, cause, message)                                                                            \
@@ -92,14 +96,17 @@ static bool submit(struct evd_call *call, struct evd_lock_request *request, void
 /* The result of the check is used only after the ledger is read, because a replay does not need the lock. */
 bool evd_locking_start(struct evd_call *call) {
     struct evd_call_locking *locking = &call->locking;
-    if (locking->fenced && !locking->checked) {
+    /* Where the path names a file, the first part finds its study. A precheck must not release a scoped lock. */
+    bool is_early =
+        call->precheck_bytes > 0 || (call->command->scope == EVD_WRITES_FILES && evd_uuid_is_nil(call->ids.study));
+    if (locking->fenced && !locking->checked && !is_early) {
         locking->checked = true;
         locking->lock.action = EVD_LOCK_CHECK;
         locking->lock.node_scope =
             locking->lock.handle.token.generation == 0 || !evd_runtime_is_clustered(call->runtime);
         if (!submit(call, &locking->lock, task_start)) return false;
     }
-    if (!call->runtime->options.is_lock_node || locking->lane_requested || !evd_command_is_fenceable(call->command))
+    if (!call->runtime->options.is_lock_node || locking->lane_requested || !takes_study_lane(call->command))
         return true;
     int64_t spare_ms = (call->deadline_ms - now_ms(call)) / 2;
     locking->lane_requested = true;
@@ -128,7 +135,7 @@ bool evd_locking_finish(struct evd_call *call) {
         if (!submit(call, &locking->lane, task_finish)) return false;
     }
     if (call->outcome.code != EVD_OK) return true;
-    if (locking->fenced && locking->lock.action == EVD_LOCK_CHECK && locking->lock.handle.scoped) {
+    if (locking->checked && locking->lock.action == EVD_LOCK_CHECK && locking->lock.handle.scoped) {
         locking->lock.action = EVD_LOCK_RELEASE;
         return submit(call, &locking->lock, task_finish);
     }
@@ -181,7 +188,7 @@ static enum evd_lock_status begin_write(struct evd_call *call) {
 }
 
 struct evd_outcome evd_locking_refuse(struct evd_call *call) {
-    if (!call->locking.fenced) return evd_ok();
+    if (!call->locking.checked) return evd_ok();
     if (call->locking.lock.status != EVD_LOCK_OK) return evd_lock_outcome(call->locking.lock.status);
     const struct evd_read_entry *study =
         evd_reads_find(call->reads, (struct evd_key){call->ids.project, call->ids.study, EVD_IN_STUDY});

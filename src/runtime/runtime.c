@@ -231,7 +231,10 @@ static void post_next_part(struct evd_runtime *runtime, struct evd_call *call) {
     call->long_read.is_needed = false;
     call->attempts_charged = call->attempts_free = 0;
     call->deadline_ms = now_ms(runtime) + call->parts.timeout_ms;
-    post_again(runtime, call, task_tries_again);
+    if (call->locking.fenced && !call->locking.checked)
+        evd_runtime_start(call);
+    else
+        post_again(runtime, call, task_tries_again);
 }
 
 /* NULL: the call may take any worker. */

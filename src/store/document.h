@@ -16,6 +16,16 @@
 /** Read a stored document: its version. False when it is not BSON, or its version not an int64. Borrows bytes. */
 bool evd_document_image(const uint8_t *bytes, size_t size_bytes, struct evd_image *ret_image);
 
+/** Finds a top-level field. */
+bool evd_document_find(struct evd_image image, const char *name, bson_iter_t *ret_field);
+/** A top-level number or time; 0 if there is none. */
+int64_t evd_document_number(struct evd_image image, const char *name);
+/** A top-level string, borrowed; "" if there is none. */
+const char *evd_document_text(struct evd_image image, const char *name);
+
+/** For an image whose bytes are on the heap. An empty one is fine. */
+void evd_image_free(struct evd_image image);
+
 static inline struct evd_store_result evd_store_status_result(enum evd_store_status status) {
     return (struct evd_store_result){.status = status};
 }

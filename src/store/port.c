@@ -136,6 +136,11 @@ struct evd_store_result evd_txn_audit_indexes(struct evd_txn *txn, evd_uuid proj
     return audit->complete ? fine : txn->store->adapter->txn_audit_indexes(txn, project, audit);
 }
 
+void evd_txn_use_reserve(struct evd_txn *txn) {
+    assert(txn->phase == EVD_TXN_READING);
+    txn->uses_reserve = true;
+}
+
 struct evd_store_result evd_txn_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count) {
     assert(txn->phase == EVD_TXN_READING && txn->kind == EVD_READ_SNAPSHOT && count <= EVD_LIMIT_WRITES);
     writes_check(txn, writes, count);
@@ -172,6 +177,10 @@ struct evd_store_result evd_store_swap(struct evd_store *store, const struct evd
 
 struct evd_store_result evd_store_probe(struct evd_store *store, int64_t deadline_ms) {
     return store->adapter->probe(store, deadline_ms);
+}
+
+bool evd_store_has_room(struct evd_store *store, uint64_t size_bytes) {
+    return store->adapter->has_room == NULL || store->adapter->has_room(store, size_bytes);
 }
 
 struct evd_store_result evd_store_backup(struct evd_store *store, const char *directory) {

@@ -131,11 +131,13 @@ static void read_part(struct evd_call *call) {
 }
 
 static void update_totals(const struct evd_call *call, const struct evd_verification_summary *sum) {
+    const struct evd_verification *verification = call->stream.carried;
     struct evd_verification_totals *totals = call->request;
     evd_stamp newest = evd_reader_newest(call, totals->before);
     if (newest > totals->newest) totals->newest = newest;
     totals->findings = sum->findings;
     totals->overdue = sum->overdue;
+    totals->damaged_files = verification->files.damaged_count;
 }
 
 static void judge_part(struct evd_call *call) {

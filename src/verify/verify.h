@@ -34,7 +34,7 @@ struct evd_verification {
     struct evd_verify_files {
         evd_uuid content; /* being hashed */
         struct evd_sha256_running digest;
-        int64_t hashed_bytes;
+        int64_t hashed_bytes, damaged_count;
         int64_t used_bytes, usage_version; /* the sum so far, and the version of the usage record when it began */
     } files;
     struct evd_verification_summary sum;

@@ -4,7 +4,7 @@
 #include "evidenced/workflow/file.h"
 #include "verify/verify.h"
 
-enum { FILE_PAGE = 100 };
+enum { FILE_PAGE = 100, SHOWN_NAME_BYTES = 100 };
 
 struct file_reads {
     const struct evd_study *study;
@@ -65,7 +65,8 @@ const struct evd_verify_part evd_verify_files = {files_read, files_check};
 
 struct content_reads {
     const struct evd_file_usage *usage;
-    size_t file_count; /* read with the first piece */
+    size_t file_count;                 /* read with the first piece */
+    const struct evd_study_file *file; /* one of them, read with the last piece */
     int64_t offset;
     struct evd_text piece;
 };
@@ -80,10 +81,16 @@ static void contents_read(struct evd_call *call, struct evd_verification *verifi
     const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = content->base.id};
     const struct evd_scan scan = {
         .index = EVD_INDEX_files_of_content, .equal = &id, .equal_count = 1, .limit = FILE_PAGE};
-    const struct evd_study_file *const *files;
+    const struct evd_study_file *const *files = NULL;
     if (evd_uuid_equal(verification->files.content, id.uuid)) reads->offset = verification->files.hashed_bytes;
     if (reads->offset == 0) reads->file_count = evd_reader_scan_all(call, scan, &files);
-    if (content->file_count > 0) reads->piece = evd_file_piece_read(call, content, reads->offset, content->size_bytes);
+    if (content->file_count == 0) return;
+    reads->piece = evd_file_piece_read(call, content, reads->offset, content->size_bytes);
+    bool is_last =
+        reads->piece.size_bytes == 0 || reads->offset + (int64_t)reads->piece.size_bytes == content->size_bytes;
+    size_t count = reads->file_count;
+    if (is_last && reads->offset > 0) evd_reader_scan(call, &scan, &files, &count);
+    if (count > 0) reads->file = files[0];
 }
 
 static void check_counts(struct evd_call *call, const struct evd_file_content *content, size_t file_count) {
@@ -97,6 +104,15 @@ static void check_counts(struct evd_call *call, const struct evd_file_content *c
                         EVD_TEXT("both, or neither"));
 }
 
+static struct evd_text describe_damage(const struct evd_study_file *file, struct evd_arena *arena) {
+    char study[EVD_UUID_TEXT_BYTES + 1];
+    if (file == NULL) return EVD_TEXT("changed or missing bytes");
+    evd_uuid_format(file->study, study);
+    const struct evd_text name = file->name.size_bytes <= SHOWN_NAME_BYTES ? file->name : EVD_TEXT("the file");
+    return evd_text_print(arena, "changed or missing bytes; attach " EVD_TEXT_FMT " to study %s again",
+                          EVD_TEXT_ARG(name), study);
+}
+
 /* True when the content is finished. */
 static bool hash_piece(struct evd_call *call, struct evd_verify_files *state, const struct evd_file_content *content,
                        const struct content_reads *reads) {
@@ -105,9 +121,11 @@ static bool hash_piece(struct evd_call *call, struct evd_verify_files *state, co
     state->content = content->base.id;
     state->hashed_bytes = reads->offset + (int64_t)reads->piece.size_bytes;
     if (reads->piece.size_bytes > 0 && state->hashed_bytes < content->size_bytes) return false;
-    if (!evd_text_equal(evd_sha256_text(evd_sha256_so_far(&state->digest), evd_call_arena(call)), content->sha256))
+    if (!evd_text_equal(evd_sha256_text(evd_sha256_so_far(&state->digest), evd_call_arena(call)), content->sha256)) {
+        state->damaged_count++;
         evd_verify_note(call, EVD_CHECK_FILE, EVD_IN_FILE_CONTENT, content->base.id,
-                        EVD_TEXT("bytes that match its SHA-256"), EVD_TEXT("changed or missing bytes"));
+                        EVD_TEXT("bytes that match its SHA-256"), describe_damage(reads->file, evd_call_arena(call)));
+    }
     state->used_bytes += content->size_bytes;
     return true;
 }
@@ -121,9 +139,11 @@ static void contents_check(struct evd_call *call, struct evd_verification *verif
     if (page->count > 0) {
         const struct evd_file_content *content = page->records[0];
         if (reads->offset == 0) check_counts(call, content, reads->file_count);
-        if (content->file_count == 0 || hash_piece(call, state, content, reads))
+        if (content->file_count == 0 || hash_piece(call, state, content, reads)) {
+            state->used_bytes -= content->usage_change;
             evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = content->size_bytes}, 1,
                             content->base.id);
+        }
     } else if (state->usage_version == usage.base.version) { /* otherwise the sum spans a change */
         (void)evd_verify_number(call, EVD_CHECK_FILE, EVD_IN_FILE_USAGE, call->ids.project, state->used_bytes,
                                 usage.size_bytes);

@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/studies/file.h"
 
-enum { PIECE_CHUNKS = 4 };
+enum { PIECE_CHUNKS = 4, USUAL_CHANGES = 256 };
 
 struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file_content *content, int64_t first,
                                     int64_t end) {
@@ -20,4 +20,16 @@ struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file
     }
     if (end > start + count * content->chunk_bytes) end = start + count * content->chunk_bytes;
     return (struct evd_text){bytes + (first - start), (size_t)(end - first)};
+}
+
+int64_t evd_file_usage_read(struct evd_call *call) {
+    const struct evd_scan scan = {.index = EVD_INDEX_file_usage_changes, .limit = USUAL_CHANGES};
+    const struct evd_file_usage *usage;
+    const struct evd_file_content *const *changed;
+    EVD_WANT(call, FILE_USAGE, call->ids.project, &usage);
+    evd_reader_fetch(call);
+    int64_t used_bytes = usage == NULL ? 0 : usage->size_bytes;
+    for (size_t i = 0, count = evd_reader_scan_all(call, scan, &changed); i < count; i++)
+        used_bytes += changed[i]->usage_change;
+    return used_bytes;
 }

@@ -139,7 +139,7 @@ START_TEST(bytes_are_freed_with_their_last_file_and_a_half_swept_content_can_be_
     sweep(3);
     expect_download(house.other_study, EVD_OK);
     delete_file(house.other_study);
-    sweep(1);
+    sweep(2);
     ck_assert(stored_chunks() > 0 && stored_chunks() < CHUNKS);
     (void)upload(house.study, 0);
     sweep(3);
@@ -157,6 +157,8 @@ START_TEST(verify_finds_changed_bytes_wrong_counts_and_lost_records) {
     begin();
     (void)upload(house.study, 0);
     scripted_before_commit(house.script, NULL, NULL);
+    ck_assert_ptr_null(BEHIND_READ(&house, file_usage, house.project, &arena));
+    sweep(1);
     struct evd_file_usage *usage = BEHIND_READ(&house, file_usage, house.project, &arena);
     usage->size_bytes++;
     BEHIND_REPLACE(&house, file_usage, usage);
@@ -170,9 +172,14 @@ START_TEST(verify_finds_changed_bytes_wrong_counts_and_lost_records) {
     chunk->bytes.bytes = bytes;
     BEHIND_REPLACE(&house, file_chunk, chunk);
     expect_finding("fileContent");
+    expect_download(house.study, EVD_STORE_IS_CORRUPT);
+    (void)upload(house.study, 0);
+    expect_download(house.study, EVD_OK);
     behind_lose(&house, EVD_IN_FILE_CHUNK, chunk->base.id);
     expect_finding("fileContent");
     expect_download(house.study, EVD_STORE_IS_CORRUPT);
+    (void)upload(house.study, 0);
+    expect_download(house.study, EVD_OK);
     end();
 }
 END_TEST

@@ -13,6 +13,7 @@ import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { assertHolds, download, filesOf, pdf, sha256, upload } from './support/full_texts.js';
 import { checked, ctl, dataOf, restore } from './support/integrity.js';
+import { lock } from './support/locks.js';
 import { merge, operate, read, split } from './support/merging.js';
 import { republish, republishProfile } from './support/publishing.js';
 import { Review } from './support/review.js';
@@ -134,6 +135,35 @@ test('the missing full texts follow votes and retrieval, and a report returns a 
   await verified(review);
 });
 
+test('a study that is excluded at full text is not missing for those who may see that', async () => {
+  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!;
+  const missing = async (person: Caller) => (await body(person.get(`${review.path}/missing-full-texts`))).items.length;
+  await chain.screen(study, 'include');
+  assert.equal(await missing(review.admin), 1);
+  await body(chain.fullText.decide(ada, study, 'exclude'));
+  assert.deepEqual([await missing(review.admin), await missing(ben)], [0, 1]);
+});
+
+test('uploads and deletions take a lock token', { skip: onMongoDB }, async () => {
+  const review = await Review.ready(daemon), { admin } = review, study = `${review.path}/studies/${review.studies[0]}`;
+  const send = (token: string, size: number) => admin.ask('POST', `${study}/files`, { text: pdf(size), headers: { 'Content-Type': 'application/pdf', 'Lock-Token': token } });
+  const old = await lock(admin, study), { id } = await body(send(old, 1.5 * MIB));
+  await body(admin.post(`${study}/lock/release`, { token: old }));
+  assert.equal((await send(old, 1000)).problem.outcome, 'LockNotHeld');
+  await admin.refused('LockNotHeld', 'DELETE', `${review.path}/files/${id}`, { headers: { 'Lock-Token': old } });
+  await body(admin.ask('DELETE', `${review.path}/files/${id}`, { headers: { 'Lock-Token': await lock(admin, study) } }));
+  await assertHolds(review, review.studies[0]!);
+});
+
+test('deleting the file of a colleague is audited', async () => {
+  const review = await Review.ready(daemon), study = review.studies[0]!, ada = await review.member('reviewer');
+  for (const [person, name] of [[ada, 'own.pdf'], [review.admin, 'hers.pdf']] as const) {
+    const { id } = await body(upload(review, ada, study, pdf(), `name=${name}`));
+    await body(person.ask('DELETE', `${review.path}/files/${id}`));
+  }
+  assert.deepEqual((await review.admin.get(`${review.path}/audit-log`)).text.match(/DeleteFile|\w+\.pdf/g), ['DeleteFile', 'hers.pdf']);
+});
+
 test('attaching the same report again returns a study that was marked as not retrieved', async () => {
   const review = await Review.ready(daemon), study = review.studies[0]!, bytes = pdf();
   await body(upload(review, review.admin, study, bytes));
@@ -187,13 +217,13 @@ test('review.zip as of an earlier time has the files of that time that still exi
 });
 
 test('deleting a file or its project returns the disk space', { skip: onMongoDB }, async context => {
-  const own = await Daemon.start(), store = `${dataOf(own)}/store`;
+  const own = await Daemon.start(), store = `${dataOf(own)}/store/files`;
   context.after(() => own.done());
   const usedMib = () => readdirSync(store).reduce((sum, name) => sum + (statSync(`${store}/${name}`, { throwIfNoEntry: false })?.size ?? 0), 0) / MIB;
   const review = await Review.ready(own), study = review.studies[0]!, kept = pdf(2 * MIB);
   await body(upload(review, review.admin, study, kept));
   const { id } = await body(upload(review, review.admin, study, pdf(2 * MIB)));
-  assert.ok(usedMib() > 4);
+  assert.equal(usedMib(), 4);
   await body(review.admin.ask('DELETE', `${review.path}/files/${id}`));
   await until('the space of the file', async () => usedMib() < 3);
   await assertHolds(review, study, kept);

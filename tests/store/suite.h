@@ -38,7 +38,6 @@ static const struct evd_catalogue catalogue = {
     .collection_count = sizeof collection_names / sizeof *collection_names,
     .indexes = indexes,
     .index_count = sizeof indexes / sizeof *indexes,
-    .chunks = LEDGER,
 };
 
 static struct evd_store *store;

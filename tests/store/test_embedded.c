@@ -79,7 +79,7 @@ static void raw_close(struct raw *raw) {
 START_TEST(a_newer_or_unreadable_format_is_refused_and_left_alone) {
     const struct {
         const char *format, *words;
-    } rows[] = {{"5", "newer version"},          {"1", "before the first release"}, {"1000000", "newer version"},
+    } rows[] = {{"6", "newer version"},          {"1", "before the first release"}, {"1000000", "newer version"},
                 {"0", "not an evidenced store"}, {"", "not an evidenced store"},    {"one", "not an evidenced store"},
                 {"2 ", "not an evidenced store"}};
     prepare();
@@ -87,12 +87,12 @@ START_TEST(a_newer_or_unreadable_format_is_refused_and_left_alone) {
     ck_assert_int_eq(WRITE(inserting(thing_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
     evd_store_close(store);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct raw raw = raw_open(4);
+        struct raw raw = raw_open(3);
         raw_put(&raw, 0, "format", 6, rows[i].format, strlen(rows[i].format));
         raw_close(&raw);
         refused_with(directory, rows[i].words);
     }
-    struct raw raw = raw_open(4);
+    struct raw raw = raw_open(3);
     raw_put(&raw, 0, "format", 6, "2", 1);
     raw_close(&raw);
     open_here();
@@ -203,7 +203,7 @@ START_TEST(stored_bytes_that_are_no_document_are_corrupt_and_named) {
     open_here();
     ck_assert_int_eq(WRITE(inserting(thing_key(99), IMAGE(.rank = 1))), EVD_STORE_OK);
     evd_store_close(store);
-    struct raw raw = raw_open(4);
+    struct raw raw = raw_open(3);
     for (unsigned i = 0; i < 5; i++)
         raw_put(&raw, 1, key, raw_key(thing_key(i), key), rows[i].bytes, rows[i].size_bytes);
     raw_close(&raw);
@@ -226,7 +226,7 @@ START_TEST(an_index_entry_without_its_document_is_corrupt_and_named) {
     for (unsigned i = 1; i <= 3; i++)
         ck_assert_int_eq(WRITE(inserting(thing_key(i), IMAGE(.rank = i))), EVD_STORE_OK);
     evd_store_close(store);
-    struct raw raw = raw_open(4);
+    struct raw raw = raw_open(3);
     raw_put(&raw, 1, bytes, raw_key(missing, bytes), NULL, 0);
     raw_close(&raw);
     open_here();

@@ -217,10 +217,30 @@ START_TEST(damage_in_a_log_whose_records_were_written_out_costs_none) {
 }
 END_TEST
 
-static struct evd_key chunk_key(unsigned number) {
-    struct evd_key key = thing_key(number);
-    key.in = catalogue.chunks;
-    return key;
+/* As format 4 did. The suite's catalogue has no files, so opening does not migrate the family. */
+static void put_chunk(unsigned number) {
+    struct evd_embedded *embedded = (struct evd_embedded *)store;
+    const struct evd_key key = thing_key(number);
+    const struct evd_image image = IMAGE(.rank = 1);
+    uint8_t name[EVD_RECORD_KEY_BYTES];
+    char *error = NULL;
+    ck_assert(evd_database_add_chunks(&embedded->database, &embedded->options, directory, sentence));
+    evd_record_key_encode(&key, name);
+    rocksdb_put_cf(embedded->database.base, embedded->options.write, embedded->database.families[EVD_FAMILY_CHUNKS],
+                   (const char *)name, sizeof name, (const char *)image.bson, image.size_bytes, &error);
+    ck_assert_ptr_null(error);
+}
+
+static bool has_chunk(unsigned number) {
+    const struct evd_key key = thing_key(number);
+    struct evd_image image;
+    rocksdb_readoptions_t *options = evd_read_options_new();
+    ck_assert_int_eq(
+        evd_database_get(&((struct evd_embedded *)store)->database, options, EVD_FAMILY_CHUNKS, &key, &image),
+        EVD_STORE_OK);
+    rocksdb_readoptions_destroy(options);
+    evd_image_free(image);
+    return image.size_bytes > 0;
 }
 
 /* Three chunks: before the damage, behind it, and in a later log. */
@@ -230,12 +250,12 @@ START_TEST(a_restore_keeps_every_chunk_that_can_be_read) {
         prepare();
         open_here();
         find_log();
-        ck_assert_int_eq(WRITE(inserting(chunk_key(0), IMAGE(.rank = 1))), EVD_STORE_OK);
+        put_chunk(0);
         off_t damage = size_of_log() + 100;
         insert_things(0, OLDER);
-        ck_assert_int_eq(WRITE(inserting(chunk_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
+        put_chunk(1);
         write_out(family);
-        ck_assert_int_eq(WRITE(inserting(chunk_key(2), IMAGE(.rank = 1))), EVD_STORE_OK);
+        put_chunk(2);
         close_without_flush();
         turn_bit(log_path, damage);
         (void)snprintf(restored, sizeof restored, "%s.restored", directory);
@@ -244,9 +264,9 @@ START_TEST(a_restore_keeps_every_chunk_that_can_be_read) {
         ck_assert_msg(evd_embedded_restore(&options, directory, sentence), "%s", sentence);
         store = open_at(restored);
         ck_assert_msg(store != NULL, "%s", sentence);
-        ck_assert_uint_gt(latest(chunk_key(0)).size_bytes, 0);
-        ck_assert_int_eq(latest(chunk_key(1)).size_bytes > 0, family == EVD_FAMILY_CHUNKS);
-        ck_assert_int_eq(latest(chunk_key(2)).size_bytes > 0, family != EVD_FAMILY_INDEX);
+        ck_assert(has_chunk(0));
+        ck_assert_int_eq(has_chunk(1), family == EVD_FAMILY_CHUNKS);
+        ck_assert_int_eq(has_chunk(2), family != EVD_FAMILY_INDEX);
         ck_assert_uint_eq(records_there(), family == EVD_FAMILY_RECORDS ? OLDER : 0);
         suite_close();
     }

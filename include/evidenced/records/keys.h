@@ -19,6 +19,11 @@ evd_uuid evd_ledger_id(evd_uuid project, evd_uuid command_id);
 /** A record that a command makes and that has no natural key of its own: the n-th of its type by that command. */
 evd_uuid evd_made_id(const char *type, evd_uuid project, evd_uuid command_id, uint64_t n);
 
+/** `sha256` is in lower-case hexadecimal. */
+evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256);
+/** The ids of a content's chunks are adjacent, and ascend with `number`, which is below 65,536. */
+evd_uuid evd_content_chunk_id(evd_uuid content, int64_t begun_at, int64_t number);
+
 evd_uuid evd_form_version_id(evd_uuid project, evd_uuid form, int64_t seq);
 evd_uuid evd_settings_version_id(evd_uuid project, evd_uuid stage, int64_t seq);
 evd_uuid evd_form_session_id(evd_uuid project, evd_uuid study, evd_uuid form, evd_uuid author);

@@ -11,8 +11,8 @@
 
 enum {
     EVD_RECORDS_LEVEL_FIRST = 1, /* a store that says nothing */
-    EVD_RECORDS_LEVEL = 3,       /* of this version: level 1 ignores claims and pools, level 2 a study's position */
-    EVD_RECORDS_FLOOR = 3        /* the least level of any instance that writes to the same store */
+    EVD_RECORDS_LEVEL = 4,       /* of this version: 1 ignores claims and pools, 2 a study's position, 3 usageChange */
+    EVD_RECORDS_FLOOR = 4        /* the least level of any instance that writes to the same store */
 };
 
 _Static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");

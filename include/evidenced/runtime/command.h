@@ -82,6 +82,7 @@ struct evd_command {
     bool immutable;           /* a view whose answer never changes */
     bool operator_may;        /* the control socket's operator may, in any project; anything else needs a membership */
     bool when_archived;       /* allowed in an archived project; operator_may implies it */
+    bool uses_reserve;        /* allowed on a full disk: it frees space or ends access; uses_sign_in implies it */
     bool makes_project;       /* its project is H(caller, command id); no membership yet */
     bool
         outside; /* a view of records outside projects: for everybody, so what it shows is the caller's own by itself */

@@ -36,7 +36,7 @@ struct evd_locks *evd_runtime_locks(const struct evd_runtime *runtime);
 /** Can other nodes lock the same studies? If not, a node-scoped lock is as strong as a cluster lock. */
 bool evd_runtime_is_clustered(const struct evd_runtime *runtime);
 
-/** Does the command accept a Lock-Token? True if it writes the study that its path names. */
+/** Does the command accept a Lock-Token? True if it writes the study or the file that its path names. */
 bool evd_command_is_fenceable(const struct evd_command *command);
 
 /** Has the study been written under a later token than call->locking.lock's? */

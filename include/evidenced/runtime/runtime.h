@@ -102,7 +102,7 @@ void evd_runtime_answer(struct evd_call *call, bool is_over);
 
 struct evd_runtime_figures {
     size_t queued, running, parked, lanes, in_flight, reads_waiting;
-    uint64_t file_bytes_stored, file_bytes_freed; /* of chunk records, since the start */
+    uint64_t file_bytes_stored, file_bytes_freed; /* since the start */
 };
 void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures *ret_figures);
 

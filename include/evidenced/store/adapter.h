@@ -28,6 +28,7 @@ struct evd_store_adapter {
     void (*close)(struct evd_store *);
     /* NULL: the adapter keeps no index entries of its own. */
     struct evd_store_result (*txn_audit_indexes)(struct evd_txn *, evd_uuid project, struct evd_index_audit *);
+    bool (*has_room)(struct evd_store *, uint64_t size_bytes); /* NULL: always */
 };
 
 struct evd_store {
@@ -47,6 +48,7 @@ struct evd_txn {
     struct evd_arena *arena;
     enum evd_read_kind kind;
     int64_t deadline_ms;
+    bool uses_reserve;
 };
 
 #endif

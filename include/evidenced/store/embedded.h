@@ -24,14 +24,15 @@ struct evd_embedded_options {
     uint64_t write_buffer_bytes;           /* of all column families together; 0: 256 MiB */
     uint64_t block_cache_bytes;            /* 0: 32 MiB */
     bool leaves_out_damaged;               /* open a damaged log up to there, and say so */
-    /* Optional. Called during open after each stored batch of an index build, with the records indexed in this run. */
+    /* Optional. Called during open after each stored batch of an index build, with the records indexed in this run.
+     * The upgrade from format 4 reports the files that it has written as the index "files". */
     void (*progress)(void *self, const char *index, uint64_t records, bool complete);
     void *progress_self;
 };
 
 /* 1 was that of versions before the first release, whose records had other names. 3 records which indexes are built.
- * Opening upgrades 2 to 3, which keeps out the versions that would write records without maintaining newer indexes. */
-enum { EVD_EMBEDDED_FORMAT = 4, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
+ * 4 has full texts in a column family, and 5 in files. Opening upgrades a store, which keeps older versions out. */
+enum { EVD_EMBEDDED_FORMAT = 5, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
 
 /**
  * Open or create. On failure returns NULL and a sentence in ret_error for the operator: the directory is in use by
@@ -46,6 +47,12 @@ enum { EVD_EMBEDDED_FORMAT = 4, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERR
  */
 struct evd_store *evd_embedded_open(const struct evd_embedded_options *options,
                                     char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+
+/**
+ * Compares a backup with its list of files. False, and a sentence: it must not be restored. On true, ret_message is
+ * empty or a warning: there is no list, or full texts have changed bytes.
+ */
+bool evd_embedded_check_backup(const char *backup, char ret_message[EVD_EMBEDDED_ERROR_BYTES]);
 
 /**
  * Make a store in options->directory of a backup, or of a store that nobody has open, and open it once to prove it.

@@ -77,12 +77,23 @@ struct evd_index {
     const char *paths[EVD_STORE_INDEX_PATHS];
 };
 
+/*
+ * The records that hold files, whose bytes a store may keep apart. A content has `sha256` and `sizeBytes`, and is
+ * committed before or with its chunks. A chunk has its content's `sha256`, an `offset`, and the file's `bytes` there.
+ * A chunk whose bytes are lost is read with empty `bytes`, so that it can still be replaced or deleted.
+ */
+struct evd_file_layout {
+    evd_collection contents, chunks;
+    evd_uuid (*content_id)(evd_uuid project, struct evd_text sha256);
+    evd_uuid (*chunk_id)(evd_uuid content, int64_t begun_at, int64_t number);
+};
+
 struct evd_catalogue {
     const char *const *collection_names; /* by number; NULL: the number is not used */
     size_t collection_count;
     const struct evd_index *indexes;
     size_t index_count;
-    evd_collection chunks; /* of large records without indexes, which a store may keep apart; 0: none */
+    const struct evd_file_layout *files; /* NULL: there are none */
 };
 
 /*
@@ -169,6 +180,9 @@ EVD_STORE_RESULT evd_txn_scan(struct evd_txn *txn, const struct evd_range *range
  */
 EVD_STORE_RESULT evd_txn_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count);
 
+/** Lets this transaction's commit use half of the disk space that the store keeps free. */
+void evd_txn_use_reserve(struct evd_txn *txn);
+
 /** After UNKNOWN only: wait once more, until deadline_ms, to learn the fate of that same commit; when that has passed,
  * nobody is asked. */
 EVD_STORE_RESULT evd_txn_commit_again(struct evd_txn *txn, int64_t deadline_ms);
@@ -190,6 +204,9 @@ EVD_STORE_RESULT evd_store_swap(struct evd_store *store, const struct evd_write 
 
 /** Is the store able to commit right now (open, not recovering, enough space)? Writes nothing. */
 EVD_STORE_RESULT evd_store_probe(struct evd_store *store, int64_t deadline_ms);
+
+/** Would so many uploaded bytes leave ample space for other work? True where the store does not see its disk. */
+bool evd_store_has_room(struct evd_store *store, uint64_t size_bytes);
 
 /** A consistent, openable copy into `directory`, which must not exist; commits go on meanwhile. UNAVAILABLE: the
  * store is recovering, or the directory exists or cannot be made; what was begun is removed. */

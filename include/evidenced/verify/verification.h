@@ -8,7 +8,7 @@
 struct evd_verification_totals {
     evd_stamp before; /* input */
     evd_stamp newest; /* the largest stamp below `before` among the project's checked records */
-    int64_t findings, overdue;
+    int64_t findings, overdue, damaged_files;
 };
 
 #endif

@@ -1,4 +1,4 @@
-/* Reading the bytes of a stored file, one piece for each run of a streamed view. */
+/* Reading the bytes of a stored file, one piece for each run of a streamed view, and the space that files use. */
 #ifndef EVIDENCED_WORKFLOW_FILE_H
 #define EVIDENCED_WORKFLOW_FILE_H
 
@@ -10,5 +10,8 @@
  */
 struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file_content *content, int64_t first,
                                     int64_t end);
+
+/** The bytes that count towards the project's limit. Fetches. */
+int64_t evd_file_usage_read(struct evd_call *call);
 
 #endif

@@ -187,6 +187,7 @@ static void delete_derive(struct evd_call *call) {
 /* The ledger is erased too, so a repetition is recognised by the deletion's record and needs no key. */
 const struct evd_command evd_command_delete_project = {
     DELETION_COMMAND("DeleteProject", ""),
+    .uses_reserve = true,
     .method = EVD_COMMAND_DELETE,
     .commit = EVD_COMMIT_SWAP,
     .scope = EVD_WRITES_DEFINITIONS,

@@ -38,9 +38,10 @@ static void missing_read(struct evd_call *call) {
     evd_list_read(call, &by_random_key, NULL, EVD_LIMIT_PAGE, &state->page);
     for (size_t i = 0; i < state->page.count; i++) {
         const struct evd_study *study = study_at(state, i);
-        state->is_missing[i] = study->report_count == 0 &&
-                               evd_study_needs_full_text(workflow, stage.id, study, evd_call_arena(call)) &&
-                               !alias_has_report(call, study);
+        state->is_missing[i] =
+            study->report_count == 0 &&
+            evd_study_needs_full_text(call->membership, workflow, stage.id, study, evd_call_arena(call)) &&
+            !alias_has_report(call, study);
     }
 }
 

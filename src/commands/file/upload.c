@@ -1,18 +1,20 @@
 /*
  * Uploading a file. The call runs in parts: one small commit for each chunk that is not stored yet, then one that
  * attaches the content to the study. Until then nobody sees it, and any upload of the same bytes continues it.
+ * Chunks that were stored before the call are compared with the body, and replaced if they are damaged.
  */
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/runtime/body.h"
+#include "evidenced/workflow/file.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"
 
 #include <assert.h>
 #include <inttypes.h>
 
-enum { ABANDONED_MS = 60 * 60 * 1000 };
+enum { ABANDONED_MS = 60 * 60 * 1000, COMPARED_CHUNKS = 8 };
 
 static const char *const kinds[] = {"report", "supplement", NULL};
 static const struct evd_parameter name_parameter = {
@@ -22,15 +24,18 @@ static const struct evd_parameter kind_parameter = {.name = "kind", .kind = EVD_
 /* Lives as long as the call. */
 struct upload {
     struct evd_study_file file;
-    bool is_web_page; /* and claims to be a PDF */
+    bool is_web_page;                   /* and claims to be a PDF */
+    int64_t earlier_count, sound_count; /* chunks stored before the call, and how many of them matched so far */
 };
 
 struct part {
     const struct evd_study *study;
     const struct evd_study_file *attached; /* with the same bytes */
     const struct evd_file_content *content;
-    const struct evd_file_usage *usage;
-    const struct evd_study_update *update; /* NULL while chunks are missing */
+    int64_t used_bytes; /* read for the first and the last part */
+    bool is_comparing, is_damaged;
+    const struct evd_file_chunk *damaged;  /* NULL: it is missing */
+    const struct evd_study_update *update; /* NULL until all chunks are stored and sound */
 };
 
 static struct evd_outcome upload_parse(struct evd_call *call) {
@@ -57,15 +62,49 @@ static struct evd_outcome upload_parse(struct evd_call *call) {
     return evd_ok();
 }
 
+static bool is_consistent(const struct evd_file_content *content, const struct evd_study_file *file) {
+    return content->size_bytes == file->size_bytes && content->chunk_bytes > 0 &&
+           content->chunk_count <= evd_file_chunk_total(content);
+}
+
+static struct evd_text body_chunk(const struct evd_call *call, const struct evd_file_content *content, int64_t number) {
+    return (struct evd_text){call->body.bytes + number * content->chunk_bytes, evd_file_chunk_bytes(content, number)};
+}
+
+/* `sound_count` passes only chunks that were read, so a repair that fails to commit is repeated. */
+static void compare_chunks(struct evd_call *call, struct upload *upload, struct part *part) {
+    const struct evd_file_content *content = part->content;
+    const struct evd_file_chunk *chunks[COMPARED_CHUNKS];
+    int64_t count = 0;
+    if (call->parts.committed == 0 || content->chunk_count < upload->earlier_count)
+        upload->earlier_count = content->chunk_count;
+    for (; count < COMPARED_CHUNKS && upload->sound_count + count < upload->earlier_count; count++)
+        EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(content, upload->sound_count + count), &chunks[count]);
+    evd_reader_fetch(call);
+    for (int64_t i = 0; i < count && !part->is_damaged; i++) {
+        part->is_damaged =
+            chunks[i] == NULL || !evd_text_equal(chunks[i]->bytes, body_chunk(call, content, upload->sound_count));
+        if (part->is_damaged)
+            part->damaged = chunks[i];
+        else
+            upload->sound_count++;
+    }
+    part->is_comparing = upload->sound_count < upload->earlier_count;
+}
+
 static void upload_read(struct evd_call *call) {
-    const struct evd_study_file *file = &((const struct upload *)call->parts.state)->file;
+    struct upload *upload = call->parts.state;
+    const struct evd_study_file *file = &upload->file;
     struct part *part = EVD_CALL_STATE(call, part);
     EVD_WANT(call, STUDY, file->study, &part->study);
     EVD_WANT(call, STUDY_FILE, file->base.id, &part->attached);
     EVD_WANT(call, FILE_CONTENT, file->content, &part->content);
-    EVD_WANT(call, FILE_USAGE, call->ids.project, &part->usage);
     evd_reader_fetch(call);
-    bool is_stored = part->content != NULL && part->content->chunk_count == evd_file_chunk_total(part->content);
+    bool has_content = part->content != NULL && is_consistent(part->content, file);
+    if (has_content && call->precheck_bytes == 0) compare_chunks(call, upload, part);
+    bool is_stored =
+        has_content && !part->is_comparing && part->content->chunk_count == evd_file_chunk_total(part->content);
+    if (is_stored || call->parts.committed == 0) part->used_bytes = evd_file_usage_read(call);
     if (is_stored && evd_study_is_there(part->study))
         part->update = evd_study_updates_read(call, evd_workflow_read(call), &part->study, 1);
 }
@@ -77,7 +116,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, enum evd_error_c
 }
 
 static struct evd_outcome refuse_size(struct evd_call *call, const struct part *part, int64_t size_bytes) {
-    int64_t used_bytes = part->usage == NULL ? 0 : part->usage->size_bytes;
+    int64_t used_bytes = part->used_bytes;
     bool is_counted = part->content != NULL && part->content->file_count > 0;
     if (is_counted || used_bytes + size_bytes <= call->file_limits.project_bytes) return evd_ok();
     return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
@@ -98,11 +137,12 @@ static struct evd_outcome upload_refuse(struct evd_call *call) {
     if (!evd_study_is_there(part->study)) return evd_study_not_found(part->study, evd_call_arena(call));
     struct evd_outcome locked = evd_study_refuse_locked(call, part->study);
     if (locked.code != EVD_OK) return locked;
+    /* A disk that loses what was just written must not keep the call running. */
+    if (part->is_damaged && call->parts.committed > 2 * (uint64_t)evd_file_chunk_total(part->content))
+        return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (upload->file.size_bytes == 0) return refuse_content(call, EVD_ERROR_EMPTY_FILE);
     if (upload->is_web_page) return refuse_content(call, EVD_ERROR_WEB_PAGE);
-    if (part->content != NULL &&
-        (part->content->size_bytes != upload->file.size_bytes || part->content->chunk_bytes <= 0 ||
-         part->content->chunk_count > evd_file_chunk_total(part->content)))
+    if (part->content != NULL && !is_consistent(part->content, &upload->file))
         return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (part->attached == NULL && part->study->file_count >= EVD_LIMIT_STUDY_FILES)
         return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_STUDY_FILES, "files for one study");
@@ -117,22 +157,23 @@ static void store_chunk(struct evd_call *call, const struct part *part, const st
                                        .begun_at = call->now_ms};
     if (part->content != NULL) content = *part->content;
     int64_t number = content.chunk_count++;
-    struct evd_file_chunk chunk = {
-        .base.id = evd_file_chunk_id(&content, number),
-        .bytes = {call->body.bytes + number * content.chunk_bytes, evd_file_chunk_bytes(&content, number)}};
+    struct evd_file_chunk chunk = evd_file_chunk_of(&content, number, body_chunk(call, &content, number));
     content.sweep_at = call->now_ms + ABANDONED_MS;
     EVD_INSERT_RECORD(call, file_chunk, &chunk);
     EVD_PUT_RECORD(call, file_content, &content);
-    evd_call_evict_body(call);
-    evd_call_continue(call);
+}
+
+static void repair_chunk(struct evd_call *call, const struct part *part, int64_t number) {
+    struct evd_file_content content = *part->content;
+    struct evd_file_chunk chunk = evd_file_chunk_of(&content, number, body_chunk(call, &content, number));
+    if (part->damaged != NULL) chunk.base = part->damaged->base;
+    EVD_PUT_RECORD(call, file_chunk, &chunk);
+    EVD_REPLACE_RECORD(call, file_content, &content);
 }
 
 static void add_file(struct evd_call *call, const struct part *part, struct evd_study_file *file) {
     struct evd_file_content content = *part->content;
-    struct evd_file_usage usage = {.base.id = call->ids.project};
-    if (part->usage != NULL) usage = *part->usage;
-    usage.size_bytes += content.size_bytes;
-    if (content.file_count++ == 0) EVD_PUT_RECORD(call, file_usage, &usage);
+    if (content.file_count++ == 0) content.usage_change += content.size_bytes;
     content.sweep_at = 0;
     file->uploaded_at = call->now_ms;
     part->update->study->file_count++;
@@ -171,11 +212,15 @@ static void attach(struct evd_call *call, const struct part *part, struct evd_st
 }
 
 static void upload_derive(struct evd_call *call) {
-    const struct evd_study_file *file = &((const struct upload *)call->parts.state)->file;
+    const struct upload *upload = call->parts.state;
+    const struct evd_study_file *file = &upload->file;
     const struct part *part = call->state;
     assert(file->size_bytes == (int64_t)call->body.size_bytes);
     if (part->update == NULL) {
-        store_chunk(call, part, file);
+        if (part->is_damaged) repair_chunk(call, part, upload->sound_count);
+        if (!part->is_comparing) store_chunk(call, part, file);
+        evd_call_evict_body(call);
+        evd_call_continue(call);
         return;
     }
     attach(call, part, *file);

@@ -89,17 +89,36 @@ const struct evd_command evd_command_list_files = {
 
 /* Every piece reads the file and the membership again, so deleting either ends a download. */
 
+struct progress {
+    int64_t next;
+    struct evd_sha256_running digest; /* of the bytes before `next`, when the whole file is sent */
+};
+
 struct piece {
     const struct evd_study_file *file;
     struct evd_text etag, bytes;
     enum evd_range_result range;
     int64_t first, count, next;
+    struct evd_sha256_running digest; /* including `bytes` */
 };
+
+/* Withholds the last piece of a whole file that does not match its digest, so that the download fails. */
+static void check_digest(struct piece *piece, const struct progress *progress, struct evd_arena *arena) {
+    if (piece->count != piece->file->size_bytes || piece->bytes.size_bytes == 0) return;
+    if (progress == NULL)
+        evd_sha256_begin(&piece->digest);
+    else
+        piece->digest = progress->digest;
+    evd_sha256_add(&piece->digest, piece->bytes.bytes, piece->bytes.size_bytes);
+    bool is_last = piece->next + (int64_t)piece->bytes.size_bytes == piece->count;
+    if (is_last && !evd_text_equal(evd_sha256_text(evd_sha256_so_far(&piece->digest), arena), piece->file->sha256))
+        piece->bytes = EVD_TEXT("");
+}
 
 static void get_read(struct evd_call *call) {
     struct piece *piece = EVD_CALL_STATE(call, piece);
     const struct evd_file_content *content;
-    const int64_t *next = call->stream.carried;
+    const struct progress *progress = call->stream.carried;
     if (call->download == NULL) call->download = EVD_NEW(call->arena, struct evd_download);
     EVD_WANT(call, STUDY_FILE, call->ids.file, &piece->file);
     evd_reader_fetch(call);
@@ -110,10 +129,11 @@ static void get_read(struct evd_call *call) {
     piece->range = evd_file_range(uses_range ? download->range : EVD_TEXT(""), piece->file->size_bytes, &piece->first,
                                   &piece->count);
     if (piece->range == EVD_RANGE_OUTSIDE) return;
-    piece->next = next == NULL ? piece->first : *next;
+    piece->next = progress == NULL ? piece->first : progress->next;
     EVD_WANT(call, FILE_CONTENT, piece->file->content, &content);
     evd_reader_fetch(call);
     piece->bytes = evd_file_piece_read(call, content, piece->next, piece->first + piece->count);
+    check_digest(piece, progress, evd_call_arena(call));
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {
@@ -121,14 +141,17 @@ static struct evd_outcome get_refuse(struct evd_call *call) {
     if (piece->file == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     call->download->size_bytes = piece->file->size_bytes; /* a 416 states it too */
     if (piece->range == EVD_RANGE_OUTSIDE) return evd_outcome_of(EVD_RANGE_NOT_SATISFIABLE);
-    return evd_outcome_of(piece->bytes.size_bytes == 0 ? EVD_STORE_IS_CORRUPT : EVD_OK);
+    if (piece->bytes.size_bytes > 0) return evd_ok();
+    return (struct evd_outcome){.code = EVD_STORE_IS_CORRUPT,
+                                .detail =
+                                    EVD_TEXT("This file is damaged on the server. Attach it again to repair it.")};
 }
 
 static void get_derive(struct evd_call *call) {
     const struct piece *piece = call->state;
     struct evd_download *download = call->download;
     if (call->stream.carried == NULL) {
-        call->stream.carried = EVD_NEW(call->arena, int64_t);
+        call->stream.carried = EVD_NEW(call->arena, struct progress);
         download->name = evd_text_copy(call->arena, piece->file->name);
         download->etag = evd_text_copy(call->arena, piece->etag);
         download->content_type = evd_file_media_type(piece->file);
@@ -136,9 +159,9 @@ static void get_derive(struct evd_call *call) {
         download->sent_bytes = piece->count;
         download->is_partial = piece->range == EVD_RANGE_PARTIAL;
     }
-    int64_t *next = call->stream.carried;
-    *next = piece->next + (int64_t)piece->bytes.size_bytes;
-    call->stream.more = *next < piece->first + piece->count;
+    struct progress *progress = call->stream.carried;
+    *progress = (struct progress){.next = piece->next + (int64_t)piece->bytes.size_bytes, .digest = piece->digest};
+    call->stream.more = progress->next < piece->first + piece->count;
     call->receipt = piece->bytes;
 }
 
@@ -154,16 +177,17 @@ const struct evd_command evd_command_get_file = {
 };
 
 struct storage {
-    const struct evd_file_usage *usage;
+    int64_t used_bytes;
 };
 
 static void storage_read(struct evd_call *call) {
-    EVD_WANT(call, FILE_USAGE, call->ids.project, &EVD_CALL_STATE(call, storage)->usage);
+    struct storage *state = EVD_CALL_STATE(call, storage);
+    state->used_bytes = evd_file_usage_read(call);
 }
 
 static void storage_derive(struct evd_call *call) {
     const struct storage *state = call->state;
-    const struct evd_file_storage_view view = {.used_bytes = state->usage == NULL ? 0 : state->usage->size_bytes,
+    const struct evd_file_storage_view view = {.used_bytes = state->used_bytes,
                                                .max_project_bytes = call->file_limits.project_bytes,
                                                .max_file_bytes = call->file_limits.file_bytes};
     evd_call_receipt(call, &evd_type_file_storage_view, &view);

@@ -84,7 +84,8 @@ static void finish_derive(struct evd_call *call) {
     check->record.findings = run->totals.findings - run->totals.overdue + check->record.overdue;
     check->record.started_at = 0;
     check->record.checked_at = call->now_ms;
-    write_check(call, check, run->totals.newest, check->record.findings == 0);
+    /* A damaged file affects no other work, and its repair is an upload. */
+    write_check(call, check, run->totals.newest, check->record.findings == run->totals.damaged_files);
 }
 
 const struct evd_command evd_finish_check = {EVD_JOB_COMMAND("FinishCheck"), .read = check_read,

@@ -40,6 +40,7 @@ static void cancel_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_cancel_operation = {
     .name = "CancelOperation",
+    .uses_reserve = true,
     .method = EVD_COMMAND_POST,
     .path = "/v1/projects/{project}/operations/{operation}/cancel",
     .needs = EVD_CAN_ADMINISTER,

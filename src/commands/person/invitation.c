@@ -85,6 +85,7 @@ static void revoke_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_revoke_invitation = {
     .name = "RevokeInvitation",
+    .uses_reserve = true,
     .path = "/v1/projects/{project}/invitations/{invitation}/revoke",
     INVITATION_COMMAND,
     .needs = EVD_CAN_ADMINISTER,

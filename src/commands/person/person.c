@@ -150,6 +150,7 @@ static void erase_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_erase_person = {
     .name = "ErasePerson",
+    .uses_reserve = true,
     .method = EVD_COMMAND_DELETE,
     .path = "/v1/people/{investigator}",
     .outside = true,

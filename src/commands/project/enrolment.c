@@ -45,6 +45,7 @@ static void enrolment_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_set_enrolment = {
     EVD_DEFINITION_COMMAND("SetEnrolment", "/enrolment", enrolment_request, record_receipt),
+    .uses_reserve = true,
     .operator_may = true,
     .awaits_earlier_attempts = true, /* no command that read the old flag commits after the response */
     .read = enrolment_read,

@@ -201,6 +201,7 @@ static void set_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_set_member = {
     .name = "SetMember",
+    .uses_reserve = true,
     .method = EVD_COMMAND_POST,
     .path = "/v1/projects/{project}/members",
     .needs = EVD_CAN_ADMINISTER,

@@ -13,21 +13,17 @@
 
 enum { HEAD_BYTES = 1024 };
 
-evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256) {
-    const struct evd_text parts[] = {evd_uuid_part(&project), sha256};
-    return evd_uuid_derive("fileContent", parts, 2);
-}
-
 _Static_assert(EVD_LIMIT_FILE_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES <= UINT16_MAX, "a chunk's number fits its id");
 
-/* Keys ascend in the order of writing, so a compaction moves tables of chunks instead of merging them. */
 evd_uuid evd_file_chunk_id(const struct evd_file_content *content, int64_t number) {
-    evd_uuid id = content->base.id;
-    for (unsigned byte = 0; byte < 6; byte++)
-        id.bytes[byte] = (uint8_t)((uint64_t)content->begun_at >> (40 - 8 * byte));
-    id.bytes[14] = (uint8_t)((uint64_t)number >> 8U);
-    id.bytes[15] = (uint8_t)number;
-    return id;
+    return evd_content_chunk_id(content->base.id, content->begun_at, number);
+}
+
+struct evd_file_chunk evd_file_chunk_of(const struct evd_file_content *content, int64_t number, struct evd_text bytes) {
+    return (struct evd_file_chunk){.base.id = evd_file_chunk_id(content, number),
+                                   .bytes = bytes,
+                                   .sha256 = content->sha256,
+                                   .offset = number * content->chunk_bytes};
 }
 
 evd_uuid evd_study_file_id(evd_uuid study, evd_uuid content) {
@@ -138,9 +134,9 @@ bool evd_file_uploader_is_visible(const struct evd_membership *viewer, evd_uuid 
     return evd_screening_is_visible(viewer, NULL);
 }
 
-/* The stage's own profile is not consulted: its outcome may be hidden from whoever asks. */
-bool evd_study_needs_full_text(const struct evd_workflow *workflow, evd_uuid stage, const struct evd_study *study,
-                               struct evd_arena *arena) {
+bool evd_study_needs_full_text(const struct evd_membership *viewer, const struct evd_workflow *workflow, evd_uuid stage,
+                               const struct evd_study *study, struct evd_arena *arena) {
+    bool sees_exclusions = evd_screening_is_visible(viewer, NULL);
     const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
     bool has_stage = false;
     for (size_t i = 0; i < workflow->count; i++) {
@@ -148,8 +144,10 @@ bool evd_study_needs_full_text(const struct evd_workflow *workflow, evd_uuid sta
         bool reads_full_text = rules->required != NULL || rules->form != NULL;
         if (evd_uuid_is_nil(stage) ? !reads_full_text : !evd_uuid_equal(rules->stage->base.id, stage)) continue;
         enum evd_position position = evd_position_in_stage(workflow, rules, &facts, arena);
-        if (position == EVD_POSITION_NOT_RETRIEVED || evd_position_counts(position)) return true;
+        bool is_excluded_here =
+            sees_exclusions && evd_position_in_stage_form(workflow, rules, &facts, arena) == EVD_POSITION_EXCLUDED;
+        if (!is_excluded_here && (position == EVD_POSITION_NOT_RETRIEVED || evd_position_counts(position))) return true;
         has_stage = true;
     }
-    return !has_stage && evd_study_is_there(study);
+    return !has_stage && evd_study_is_there(study) && !(sees_exclusions && facts.excluded_by.count > 0);
 }

@@ -5,7 +5,7 @@
  * write the same record. Those to drop are taken from the document as the snapshot holds it; so an
  * entry is put once and dropped once, in turn, which is what the cheaper single deletion asks for.
  */
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/crash.h"
 #include "evidenced/base/sha256.h"
@@ -36,7 +36,7 @@ static void entry_add(void *self, const uint8_t *key, size_t size_bytes) {
 
 static void record_stage(const struct staging *staging, const struct evd_write *write) {
     uint8_t key[EVD_RECORD_KEY_BYTES];
-    rocksdb_column_family_handle_t *records = evd_family_of(staging->session->store, write->key.in);
+    rocksdb_column_family_handle_t *records = staging->session->store->database.families[EVD_FAMILY_RECORDS];
     evd_record_key_encode(&write->key, key);
     if (write->kind == EVD_DELETE)
         rocksdb_writebatch_delete_cf(staging->batch, records, (const char *)key, sizeof key);
@@ -139,7 +139,7 @@ static uint64_t size_of(const struct evd_write *writes, size_t count) {
 }
 
 static void pending_fill(struct evd_pending *pending, const struct evd_write *witness) {
-    *pending = (struct evd_pending){.references = 1, .fate = EVD_FATE_PENDING, .witness_in = witness->key.in};
+    *pending = (struct evd_pending){.references = 1, .fate = EVD_FATE_PENDING};
     evd_record_key_encode(&witness->key, pending->witness);
     pending->witness_is_absent = witness->kind == EVD_DELETE;
     if (witness->kind != EVD_DELETE)
@@ -188,12 +188,9 @@ static struct evd_store_result staged_commit(struct staging *staging, struct evd
     return evd_store_status_result(EVD_STORE_UNKNOWN);
 }
 
-/* Stage and commit within a session. */
-static struct evd_store_result session_commit(struct evd_session *session, const struct evd_write *writes, size_t count,
+static struct evd_store_result records_commit(struct evd_session *session, const struct evd_write *writes, size_t count,
                                               struct evd_pending **ret_pending) {
     struct evd_embedded *store = session->store;
-    if (evd_gate_is_poisoned(&store->gate)) return evd_store_status_result(EVD_STORE_UNAVAILABLE);
-    if (!evd_space_admits(&store->space, size_of(writes, count))) return evd_store_status_result(EVD_STORE_FULL);
     struct staging staging = {
         .session = session, .staged = calloc(1, sizeof(struct evd_write_set) + count * sizeof(struct evd_written_key))};
     if (staging.staged == NULL) return evd_store_status_result(EVD_STORE_UNAVAILABLE);
@@ -206,8 +203,51 @@ static struct evd_store_result session_commit(struct evd_session *session, const
     if (result.status == EVD_STORE_OK && staging.staged->count > 0) result = staged_commit(&staging, ret_pending);
     rocksdb_writebatch_destroy(staging.batch);
     free(staging.staged);
-    if (result.status == EVD_STORE_OK) evd_reclaim_account(&store->reclaim, writes, count);
+    if (result.status == EVD_STORE_OK) evd_reclaim_account(store, writes, count);
     if (result.status == EVD_STORE_CONFLICT) (void)atomic_fetch_add(&store->conflicts, 1);
+    return result;
+}
+
+/* Syncs the bytes of chunks, then commits the records that refer to them. */
+static struct evd_store_result files_commit(struct evd_session *session, const struct evd_write *writes, size_t count,
+                                            struct evd_pending **ret_pending) {
+    struct evd_file_writer writer = {.store = session->store};
+    struct evd_store_result result = evd_store_status_result(EVD_STORE_OK);
+    struct evd_write *stored = malloc(count * sizeof *stored);
+    if (stored == NULL) return evd_store_status_result(EVD_STORE_UNAVAILABLE);
+    memcpy(stored, writes, count * sizeof *stored);
+    for (size_t i = 0; i < count && result.status == EVD_STORE_OK; i++)
+        result.status = evd_file_writer_add(&writer, &stored[i].key, &stored[i].after);
+    enum evd_store_status synced = evd_file_writer_finish(&writer);
+    if (result.status == EVD_STORE_OK) result.status = synced;
+    if (result.status == EVD_STORE_OK) result = records_commit(session, stored, count, ret_pending);
+    for (size_t i = 0; i < count; i++)
+        if (stored[i].after.bson != writes[i].after.bson) evd_image_free(stored[i].after);
+    free(stored);
+    return result;
+}
+
+static struct evd_store_result session_commit(struct evd_session *session, const struct evd_write *writes, size_t count,
+                                              struct evd_pending **ret_pending) {
+    struct evd_embedded *store = session->store;
+    const struct evd_file_layout *layout = store->base.catalogue->files;
+    bool writes_chunk = false, deletes_content = false;
+    if (evd_gate_is_poisoned(&store->gate)) return evd_store_status_result(EVD_STORE_UNAVAILABLE);
+    bool fits = session->uses_reserve ? evd_space_admits_in_reserve(&store->space, size_of(writes, count))
+                                      : evd_space_admits(&store->space, size_of(writes, count));
+    if (!fits) return evd_store_status_result(EVD_STORE_FULL);
+    for (size_t i = 0; layout != NULL && i < count; i++) {
+        writes_chunk |= writes[i].key.in == layout->chunks && writes[i].kind != EVD_DELETE;
+        deletes_content |= writes[i].key.in == layout->contents && writes[i].kind == EVD_DELETE;
+    }
+    if (!writes_chunk && !deletes_content) return records_commit(session, writes, count, ret_pending);
+    (void)pthread_rwlock_rdlock(&store->files_lock);
+    struct evd_store_result result = files_commit(session, writes, count, ret_pending);
+    if (result.status != EVD_STORE_OK) /* it may have left a file; if it lands after all, recovery ends all snapshots */
+        evd_reclaim_files(&store->reclaim, 0);
+    else if (deletes_content)
+        evd_reclaim_files(&store->reclaim, rocksdb_get_latest_sequence_number(store->database.base));
+    (void)pthread_rwlock_unlock(&store->files_lock);
     return result;
 }
 
@@ -224,6 +264,7 @@ static struct evd_store_result fate_await(struct evd_embedded *store, struct evd
 struct evd_store_result evd_embedded_commit(struct evd_txn *base, const struct evd_write *writes, size_t count) {
     struct evd_embedded_txn *txn = (struct evd_embedded_txn *)base;
     struct evd_embedded *store = (struct evd_embedded *)base->store;
+    txn->session.uses_reserve = base->uses_reserve;
     struct evd_store_result result = session_commit(&txn->session, writes, count, &txn->pending);
     evd_session_end(&txn->session);
     if (txn->pending == NULL) return result;

@@ -14,6 +14,7 @@
 #include <assert.h>
 #include <dirent.h>
 #include <errno.h>
+#include <sys/statvfs.h>
 
 enum {
     WARNINGS = 2, /* of RocksDB's InfoLogLevel */
@@ -96,7 +97,7 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     rocksdb_options_set_enable_write_thread_adaptive_yield(options->all, 0); /* a sync outlasts any spin */
     options->index = options_new(index_buffer_bytes, options->table);
     options->chunks = options_new(buffer_bytes, options->records_table);
-    rocksdb_options_set_compression(options->chunks, rocksdb_no_compression); /* PDFs are compressed already */
+    rocksdb_options_set_disable_auto_compactions(options->chunks, 1); /* one that met damage would stop all writes */
     options->write = rocksdb_writeoptions_create();
     rocksdb_writeoptions_set_sync(options->write, 1);
 }
@@ -118,9 +119,19 @@ rocksdb_readoptions_t *evd_read_options_new(void) {
     return options;
 }
 
-rocksdb_column_family_handle_t *evd_family_of(const struct evd_embedded *store, evd_collection in) {
-    bool is_chunk = in != 0 && in == store->base.catalogue->chunks;
-    return store->database.families[is_chunk ? EVD_FAMILY_CHUNKS : EVD_FAMILY_RECORDS];
+enum evd_store_status evd_database_get(const struct evd_database *database, const rocksdb_readoptions_t *options,
+                                       enum evd_family family, const struct evd_key *key, struct evd_image *ret_image) {
+    uint8_t name[EVD_RECORD_KEY_BYTES];
+    size_t size_bytes = 0;
+    char *error = NULL;
+    evd_record_key_encode(key, name);
+    char *value = rocksdb_get_cf(database->base, options, database->families[family], (const char *)name, sizeof name,
+                                 &size_bytes, &error);
+    if (error != NULL) return evd_read_error_result(error).status;
+    if (value == NULL) *ret_image = (struct evd_image){0};
+    if (value == NULL || evd_document_image((const uint8_t *)value, size_bytes, ret_image)) return EVD_STORE_OK;
+    free(value);
+    return EVD_STORE_CORRUPT;
 }
 
 rocksdb_iterator_t *evd_records_iterator(const struct evd_session *session) {
@@ -239,7 +250,7 @@ static enum format format_check(rocksdb_t *base, rocksdb_column_family_handle_t 
     return FORMAT_REFUSED;
 }
 
-/* Before format 4 there was no family of chunks. */
+/* Only format 4 has the family of chunks. */
 static bool are_our_families(char *const *names, size_t count) {
     size_t known = 0;
     for (size_t i = 0; i < count; i++)
@@ -361,9 +372,26 @@ static char *open_and_recover(struct evd_database *database, const struct evd_da
     return message;
 }
 
-/* After the format is written, so that an older release says why it refuses the store. */
-static bool add_chunks(struct evd_database *database, const struct evd_database_options *options, const char *directory,
-                       char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+/* Checked before the format is raised, so that the older release can still run. */
+static bool has_room_to_migrate(const struct evd_database *database, const char *directory,
+                                char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    uint64_t chunk_bytes = 0;
+    struct statvfs disk;
+    if (database->families[EVD_FAMILY_CHUNKS] == NULL || statvfs(directory, &disk) != 0) return true;
+    (void)rocksdb_property_int_cf(database->base, database->families[EVD_FAMILY_CHUNKS], "rocksdb.live-sst-files-size",
+                                  &chunk_bytes);
+    uintmax_t needed_mib = (chunk_bytes + EVD_LIMIT_STORE_FREE_BYTES) / EVD_MIB;
+    uintmax_t free_mib = (uintmax_t)disk.f_bavail * disk.f_frsize / EVD_MIB;
+    return chunk_bytes == 0 || free_mib >= needed_mib ||
+           EVD_REFUSE(
+               ret_error,
+               "The upgrade copies the full texts in %.200s into files. It needs %ju MiB of free disk space, and "
+               "there are %ju. The previous release can still open the store.",
+               directory, needed_mib, free_mib);
+}
+
+bool evd_database_add_chunks(struct evd_database *database, const struct evd_database_options *options,
+                             const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     char *said = NULL;
     if (database->families[EVD_FAMILY_CHUNKS] != NULL) return true;
     rocksdb_column_family_handle_t *chunks =
@@ -385,7 +413,8 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
     switch (format_check(opened.base, opened.families, EVD_FAMILY_CHUNKS, directory, ret_error)) {
     case FORMAT_OURS: break;
     case FORMAT_OLDER:
-        if (format_write(&opened, options, directory, ret_error)) break;
+        if (has_room_to_migrate(&opened, directory, ret_error) && format_write(&opened, options, directory, ret_error))
+            break;
         evd_database_close(&opened);
         return false;
     case FORMAT_NONE:
@@ -397,10 +426,6 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
         evd_database_close(&opened);
         return false;
     case FORMAT_REFUSED: evd_database_close(&opened); return false;
-    }
-    if (!add_chunks(&opened, options, directory, ret_error)) {
-        evd_database_close(&opened);
-        return false;
     }
     *database = opened;
     return true;

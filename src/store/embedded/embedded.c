@@ -1,13 +1,14 @@
 #include "evidenced/store/embedded.h"
 
 #include "evidenced/base/reaper.h"
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/limits.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #ifdef __SANITIZE_THREAD__
 /* RocksDB is not instrumented, so what it synchronises by atomics looks like races of its own. */
@@ -52,6 +53,10 @@ static struct evd_store_result embedded_probe(struct evd_store *base, int64_t de
     return evd_store_status_result(full ? EVD_STORE_FULL : EVD_STORE_OK);
 }
 
+static bool embedded_has_room(struct evd_store *base, uint64_t size_bytes) {
+    return evd_space_has_room(&((struct evd_embedded *)base)->space, size_bytes);
+}
+
 static void embedded_figures(struct evd_store *base, struct evd_store_figures *ret_figures) {
     struct evd_embedded *store = (struct evd_embedded *)base;
     *ret_figures = (struct evd_store_figures){
@@ -72,6 +77,7 @@ static void embedded_complaint(struct evd_store *base, char ret_complaint[EVD_ST
 }
 
 static void embedded_free(struct evd_embedded *store) {
+    (void)pthread_rwlock_destroy(&store->files_lock);
     evd_conflicts_done(&store->recent_writes);
     evd_gate_done(&store->gate);
     evd_space_done(&store->space);
@@ -106,6 +112,7 @@ static const struct evd_store_adapter embedded_adapter = {
     .txn_close = embedded_txn_close,
     .swap = evd_embedded_swap,
     .probe = embedded_probe,
+    .has_room = embedded_has_room,
     .backup = evd_embedded_backup,
     .figures = embedded_figures,
     .complaint = embedded_complaint,
@@ -117,7 +124,6 @@ static void catalogue_check(const struct evd_catalogue *catalogue) {
         const struct evd_index *index = &catalogue->indexes[i];
         assert(index->number < UINT8_MAX && index->path_count >= 1 && index->path_count <= EVD_STORE_INDEX_PATHS);
         assert(index->on < catalogue->collection_count && catalogue->collection_names[index->on] != NULL);
-        assert(index->on != catalogue->chunks);
         for (size_t other = 0; other < i; other++)
             assert(catalogue->indexes[other].number != index->number);
     }
@@ -136,6 +142,7 @@ static struct evd_embedded *embedded_new(const struct evd_embedded_options *opti
     evd_database_options_init(
         &store->options, options->write_buffer_bytes == 0 ? default_write_buffer_bytes : options->write_buffer_bytes,
         options->block_cache_bytes == 0 ? default_block_cache_bytes : options->block_cache_bytes);
+    if (pthread_rwlock_init(&store->files_lock, NULL) != 0) abort();
     evd_conflicts_init(&store->recent_writes);
     evd_gate_init(&store->gate, options->clock);
     evd_space_init(&store->space, store->directory, store->clock,
@@ -179,7 +186,11 @@ static bool embedded_start(struct evd_embedded *store, const struct evd_embedded
         return EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to open the store.",
                           store->directory);
     if (!open_database(store, options->leaves_out_damaged, ret_error)) return false;
-    if (evd_indexes_backfill(store, options, ret_error) && start_threads(store, ret_error)) return true;
+    char inventory[PATH_MAX]; /* opening has changed the files of what was a backup */
+    if (evd_path_join(store->directory, EVD_INVENTORY_NAME, inventory)) (void)unlink(inventory);
+    if (evd_files_migrate(store, options, ret_error) && evd_indexes_backfill(store, options, ret_error) &&
+        start_threads(store, ret_error))
+        return true;
     evd_database_close(&store->database);
     return false;
 }

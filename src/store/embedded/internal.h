@@ -15,9 +15,14 @@
  *   backfill.c   builds new and changed indexes at open
  *   audit.c      compares indexes with records
  *   space.c      the space gate
- *   reclaim.c    the thread that compacts what was deleted
+ *   files.c      the bytes of full texts, outside RocksDB (read files.h first)
+ *   collect.c    deletes the files that no record names
+ *   migrate.c    moves the full texts of format 4 into files
+ *   reclaim.c    the thread that collects files, and compacts what was deleted
  *   tombstones.c notices scans that tombstones slow down
  *   backup.c     a copy of an open store, or of a closed one
+ *   inventory.c  the list of a backup's files, and its check
+ *   directory.c  paths, syncing and deleting directories
  *   restore.c    a store made of such a copy, damaged ones too
  */
 #ifndef EVIDENCED_STORE_EMBEDDED_INTERNAL_H
@@ -82,7 +87,7 @@ void evd_entries_difference(const struct evd_entries *before, const struct evd_e
 /** A sentence into ret_error, as printf does; cut when it is too long. Always false, to be returned. */
 #define EVD_REFUSE(ret_error, ...) ((void)snprintf((ret_error), EVD_EMBEDDED_ERROR_BYTES, __VA_ARGS__), false)
 
-/* RocksDB's handles. Chunks have a family of their own: among other records, every compaction would rewrite them. */
+/* RocksDB's handles. Only a store of format 4 has the family of chunks, until it is migrated. */
 enum evd_family { EVD_FAMILY_META, EVD_FAMILY_RECORDS, EVD_FAMILY_INDEX, EVD_FAMILY_CHUNKS, EVD_FAMILY_COUNT };
 
 struct evd_database_options {
@@ -111,6 +116,12 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
  * family. False as for open. */
 bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
                               const char *directory, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+/** Creates the family of chunks, to salvage a store of format 4. False as for open. */
+bool evd_database_add_chunks(struct evd_database *database, const struct evd_database_options *options,
+                             const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+/** One record as it is stored, for evd_image_free; empty if there is none. */
+enum evd_store_status evd_database_get(const struct evd_database *database, const rocksdb_readoptions_t *options,
+                                       enum evd_family family, const struct evd_key *key, struct evd_image *ret_image);
 /** Everything in memory into synced files, and wait for it. */
 bool evd_database_flush(struct evd_database *database, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 /** Have RocksDB delete every log it has recovered, before the first commit: opens the database again. It keeps one that
@@ -146,7 +157,6 @@ struct evd_pending {
     unsigned references;
     enum evd_fate fate;
     uint8_t witness[EVD_RECORD_KEY_BYTES];
-    evd_collection witness_in;
     bool witness_is_absent; /* the write was a deletion */
     struct evd_sha256 witness_digest;
 };
@@ -197,8 +207,9 @@ struct evd_space {
     const struct evd_clock *clock;
     uint64_t floor_bytes;
     pthread_mutex_t mutex;
-    int64_t read_at_ms;     /* of the last look at the disk */
-    uint64_t free_bytes;    /* as found then */
+    int64_t read_at_ms;  /* of the last look at the disk */
+    uint64_t free_bytes; /* as found then */
+    uint64_t disk_bytes;
     uint64_t written_bytes; /* by commits since */
     unsigned commits;       /* since */
 };
@@ -210,6 +221,10 @@ void evd_space_done(struct evd_space *space);
 uint64_t evd_space_look(struct evd_space *space);
 /** May a commit of size_bytes go ahead? Looks at the disk now and then only, but always while it is full. */
 bool evd_space_admits(struct evd_space *space, uint64_t size_bytes);
+/** The same for a commit that may use half of the floor. */
+bool evd_space_admits_in_reserve(struct evd_space *space, uint64_t size_bytes);
+/** See evd_store_has_room. */
+bool evd_space_has_room(struct evd_space *space, uint64_t size_bytes);
 /** Enough for RocksDB to open and to write out what it recovers? */
 bool evd_space_suffices_to_open(struct evd_space *space);
 
@@ -219,7 +234,9 @@ struct evd_reclaim {
     pthread_t thread;
     pthread_mutex_t mutex;
     pthread_cond_t changed;
-    bool has_new_garbage, closing;
+    atomic_bool closing;
+    bool has_new_garbage, has_unused_files;
+    _Atomic uint64_t deletion_sequence; /* RocksDB's, after the latest deletion of a content */
     struct evd_garbage {
         evd_uuid project;
         uint8_t in;
@@ -239,15 +256,13 @@ struct evd_embedded {
     struct evd_space space;
     struct evd_conflicts recent_writes;
     struct evd_reclaim reclaim;
-    struct evd_reaper *reaper; /* of the logs and tables that RocksDB deletes */
+    pthread_rwlock_t files_lock; /* see files.h */
+    struct evd_reaper *reaper;   /* of the logs and tables that RocksDB deletes */
     pthread_t recovery;
     atomic_ullong commits, conflicts, unknown, recoveries, skipped_tombstones;
     _Atomic int64_t next_flush_ms;             /* the earliest time of the next removal of tombstones */
     char complaint[EVD_STORE_COMPLAINT_BYTES]; /* why it cannot be opened again; of the gate's mutex */
 };
-
-/** The family that holds a collection's records. Call inside the gate. */
-rocksdb_column_family_handle_t *evd_family_of(const struct evd_embedded *store, evd_collection in);
 
 void *evd_recovery_run(void *embedded);
 
@@ -256,7 +271,9 @@ bool evd_reclaim_open(struct evd_embedded *store);
 /** Cancels a running compaction and joins the thread. The recovery thread must not be running. */
 void evd_reclaim_close(struct evd_embedded *store);
 /** Counts what these committed writes deleted. */
-void evd_reclaim_account(struct evd_reclaim *reclaim, const struct evd_write *writes, size_t count);
+void evd_reclaim_account(struct evd_embedded *store, const struct evd_write *writes, size_t count);
+/** Has the thread collect unused files, once no snapshot is older than `sequence`. */
+void evd_reclaim_files(struct evd_reclaim *reclaim, uint64_t sequence);
 
 /** Has the thread compact the index entries with this prefix (copied). Replaces a request that it has not begun. */
 void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix, size_t prefix_bytes);
@@ -286,6 +303,7 @@ enum { EVD_SESSION_BATCH = 64 };
 struct evd_session {
     struct evd_embedded *store; /* NULL: not inside the gate */
     enum evd_read_kind kind;
+    bool uses_reserve;
     struct evd_snapshot_mark mark; /* unused when reading the latest */
     const rocksdb_snapshot_t *snapshot;
     rocksdb_readoptions_t *read_options;

@@ -1,5 +1,5 @@
 /* Lists all records, whatever their project and collection. */
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/limits.h"
@@ -13,42 +13,29 @@ static bool add_record(struct evd_record_batch *batch, const rocksdb_iterator_t 
            evd_document_image(evd_arena_copy(arena, value, value_bytes), value_bytes, &batch->images[i]);
 }
 
-/* The one that stands on the lower key; NULL: both have ended. A key of the wrong size is found by add_record. */
-static rocksdb_iterator_t *earlier(rocksdb_iterator_t *a, rocksdb_iterator_t *b) {
-    size_t a_bytes = 0, b_bytes = 0;
-    if (!rocksdb_iter_valid(a)) return rocksdb_iter_valid(b) ? b : NULL;
-    if (!rocksdb_iter_valid(b)) return a;
-    const char *a_key = rocksdb_iter_key(a, &a_bytes), *b_key = rocksdb_iter_key(b, &b_bytes);
-    return memcmp(a_key, b_key, a_bytes < b_bytes ? a_bytes : b_bytes) <= 0 ? a : b;
-}
-
 struct evd_store_result evd_embedded_list(struct evd_store *store, struct evd_key after, struct evd_arena *arena,
                                           struct evd_record_batch *batch) {
     struct evd_session session = {0};
     uint8_t start[EVD_RECORD_KEY_BYTES + 1] = {0}; /* the extra byte sorts it just after that key */
     char *error = NULL;
-    bool intact = true;
+    enum evd_store_status status = EVD_STORE_OK;
     if (!evd_session_begin(&session, (struct evd_embedded *)store, EVD_READ_SNAPSHOT, INT64_MIN))
         return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     evd_record_key_encode(&after, start);
-    const struct evd_database *database = &session.store->database;
-    rocksdb_iterator_t *at, *records = evd_records_iterator(&session);
-    rocksdb_iterator_t *chunks =
-        rocksdb_create_iterator_cf(database->base, session.read_options, database->families[EVD_FAMILY_CHUNKS]);
+    rocksdb_iterator_t *records = evd_records_iterator(&session);
     rocksdb_iter_seek(records, (const char *)start, sizeof start);
-    rocksdb_iter_seek(chunks, (const char *)start, sizeof start);
     batch->count = 0;
-    for (size_t bytes = 0; (at = earlier(records, chunks)) != NULL; rocksdb_iter_next(at)) {
-        intact = add_record(batch, at, arena);
-        if (!intact) break;
-        bytes += batch->images[batch->count - 1].size_bytes;
+    for (size_t bytes = 0, i = 0; rocksdb_iter_valid(records); rocksdb_iter_next(records), i++) {
+        status = add_record(batch, records, arena)
+                     ? evd_file_chunk_load(session.store, &batch->keys[i], arena, &batch->images[i])
+                     : EVD_STORE_CORRUPT;
+        if (status != EVD_STORE_OK) break;
+        bytes += batch->images[i].size_bytes;
         if (batch->count == EVD_RECORD_BATCH || bytes > EVD_RECORD_BATCH_BYTES) break;
     }
     rocksdb_iter_get_error(records, &error);
-    if (error == NULL) rocksdb_iter_get_error(chunks, &error);
-    rocksdb_iter_destroy(chunks);
     rocksdb_iter_destroy(records);
     evd_session_end(&session);
     struct evd_store_result result = evd_read_error_result(error);
-    return intact ? result : evd_store_status_result(EVD_STORE_CORRUPT);
+    return status == EVD_STORE_OK ? result : evd_store_status_result(status);
 }

@@ -2,7 +2,7 @@
  * Reads. Values are copied once, from RocksDB's memory into the call's arena; until then they are parked in the
  * session, because the arena may jump away from here.
  */
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/arena.h"
 
@@ -14,7 +14,8 @@ static struct evd_store_result image_copy(struct evd_txn *txn, rocksdb_pinnables
     const char *bytes = rocksdb_pinnableslice_value(value, &size_bytes);
     const uint8_t *copy = evd_arena_copy(txn->arena, bytes, size_bytes);
     if (!evd_document_image(copy, size_bytes, ret_image)) return evd_store_key_result(EVD_STORE_CORRUPT, key);
-    return evd_store_status_result(EVD_STORE_OK);
+    enum evd_store_status status = evd_file_chunk_load((struct evd_embedded *)txn->store, key, txn->arena, ret_image);
+    return status == EVD_STORE_CORRUPT ? evd_store_key_result(status, key) : evd_store_status_result(status);
 }
 
 static struct evd_store_result images_read(struct evd_embedded_txn *txn, const struct evd_key *keys, size_t count,
@@ -142,8 +143,7 @@ static struct evd_store_result keys_find(struct evd_session *session, const stru
     rocksdb_readoptions_t *options = session->read_options;
     const struct evd_database *database = &session->store->database;
     bool is_indexed = range->index->path_count > 0;
-    rocksdb_column_family_handle_t *family =
-        is_indexed ? database->families[EVD_FAMILY_INDEX] : evd_family_of(session->store, range->index->on);
+    rocksdb_column_family_handle_t *family = database->families[is_indexed ? EVD_FAMILY_INDEX : EVD_FAMILY_RECORDS];
     bounds_init(&bounds, range);
     rocksdb_readoptions_set_iterate_lower_bound(options, (const char *)bounds.prefix, bounds.prefix_bytes);
     rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)bounds.end, bounds.prefix_bytes);

@@ -1,20 +1,20 @@
 /*
- * Returns the disk space of deleted large records, which are the chunks of files. RocksDB does so only when other
+ * Returns the disk space of deleted large records, which are the batches of imports. RocksDB does so only when other
  * writes cause a compaction, and a quiet store has none.
  *
  * Commits count the deleted bytes per project and collection. Once deletions pause, a thread compacts each range of
  * which enough is garbage, so the bytes rewritten stay proportional to the bytes freed. The counts are in memory: what
- * a restart forgets is left to RocksDB. The thread also compacts the index ranges that tombstones.c names. `mutex`
- * guards the fields of evd_reclaim and is never held while RocksDB is used.
+ * a restart forgets is left to RocksDB. The thread also compacts the index ranges that tombstones.c names, and collects
+ * unused files. `mutex` guards the fields of evd_reclaim and is never held while RocksDB is used.
  */
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/limits.h"
 
 #include <assert.h>
 #include <errno.h>
 
-enum { LARGE_RECORD_BYTES = EVD_LIMIT_FILE_CHUNK_BYTES, REWRITTEN_PER_FREED = 10, QUIET_SECONDS = 1 };
+enum { LARGE_RECORD_BYTES = 128 * EVD_KIB, REWRITTEN_PER_FREED = 10, QUIET_SECONDS = 1 };
 
 static const uint64_t least_garbage_bytes = EVD_MIB;
 /* RocksDB's max_compaction_bytes: it deletes the inputs of one such step before it starts the next. */
@@ -31,15 +31,27 @@ static struct evd_garbage *garbage_of(struct evd_reclaim *reclaim, const struct 
     return smallest;
 }
 
-void evd_reclaim_account(struct evd_reclaim *reclaim, const struct evd_write *writes, size_t count) {
+void evd_reclaim_account(struct evd_embedded *store, const struct evd_write *writes, size_t count) {
+    const struct evd_file_layout *layout = store->base.catalogue->files;
+    struct evd_reclaim *reclaim = &store->reclaim;
     for (size_t i = 0; i < count; i++) {
         if (writes[i].kind != EVD_DELETE || writes[i].before.size_bytes < LARGE_RECORD_BYTES) continue;
+        if (layout != NULL && writes[i].key.in == layout->chunks) continue; /* its bytes are in a file */
         (void)pthread_mutex_lock(&reclaim->mutex);
         garbage_of(reclaim, &writes[i].key)->size_bytes += writes[i].before.size_bytes;
         if (!reclaim->has_new_garbage) (void)pthread_cond_signal(&reclaim->changed);
         reclaim->has_new_garbage = true;
         (void)pthread_mutex_unlock(&reclaim->mutex);
     }
+}
+
+void evd_reclaim_files(struct evd_reclaim *reclaim, uint64_t sequence) {
+    (void)pthread_mutex_lock(&reclaim->mutex);
+    if (sequence > reclaim->deletion_sequence) reclaim->deletion_sequence = sequence;
+    if (!reclaim->has_new_garbage) (void)pthread_cond_signal(&reclaim->changed);
+    if (!reclaim->has_unused_files) reclaim->has_new_garbage = true; /* later ones do not prolong the pause */
+    reclaim->has_unused_files = true;
+    (void)pthread_mutex_unlock(&reclaim->mutex);
 }
 
 void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix, size_t prefix_bytes) {
@@ -98,7 +110,7 @@ static bool compact(struct evd_embedded *store, const struct evd_garbage *range)
     evd_record_key_encode(&key, (uint8_t *)first);
     memset(key.id.bytes, UINT8_MAX, sizeof key.id.bytes);
     evd_record_key_encode(&key, (uint8_t *)last);
-    rocksdb_column_family_handle_t *family = evd_family_of(store, range->in);
+    rocksdb_column_family_handle_t *family = store->database.families[EVD_FAMILY_RECORDS];
     if (!should_compact(store, family, first, last, range->size_bytes)) return false;
     /* The write-ahead log holds the bytes until every family is flushed. The next commit reports a failing disk. */
     if (!evd_database_flush(&store->database, ignored)) return false;
@@ -134,9 +146,20 @@ static void reclaim_index_range(struct evd_embedded *store) {
     evd_gate_leave(&store->gate);
 }
 
+static void reclaim_files(struct evd_embedded *store) {
+    (void)pthread_mutex_lock(&store->reclaim.mutex);
+    bool is_due = store->reclaim.has_unused_files;
+    store->reclaim.has_unused_files = false;
+    (void)pthread_mutex_unlock(&store->reclaim.mutex);
+    if (!is_due || !evd_gate_enter(&store->gate, INT64_MAX)) return;
+    if (!evd_files_collect(store)) evd_reclaim_files(&store->reclaim, 0);
+    evd_gate_leave(&store->gate);
+}
+
 static void *reclaim_run(void *embedded) {
     struct evd_embedded *store = embedded;
     while (await_garbage(&store->reclaim)) {
+        reclaim_files(store);
         reclaim_index_range(store);
         for (size_t i = 0; i < EVD_RECLAIM_RANGES; i++)
             reclaim_range(store, &store->reclaim.ranges[i]);
@@ -156,6 +179,7 @@ bool evd_reclaim_open(struct evd_embedded *store) {
     if (pthread_mutex_init(&reclaim->mutex, NULL) != 0 || pthread_cond_init(&reclaim->changed, &monotonic) != 0)
         abort();
     (void)pthread_condattr_destroy(&monotonic);
+    if (store->base.catalogue->files != NULL) evd_reclaim_files(reclaim, 0); /* the last run may have left some */
     if (pthread_create(&reclaim->thread, NULL, reclaim_run, store) == 0) return true;
     reclaim_done(reclaim);
     return false;

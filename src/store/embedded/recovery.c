@@ -22,7 +22,7 @@ static bool fate_read(struct evd_embedded *store, const rocksdb_readoptions_t *o
     size_t size_bytes = 0;
     bool landed = pending->witness_is_absent;
     rocksdb_pinnableslice_t *value =
-        rocksdb_get_pinned_cf(store->database.base, options, evd_family_of(store, pending->witness_in),
+        rocksdb_get_pinned_cf(store->database.base, options, store->database.families[EVD_FAMILY_RECORDS],
                               (const char *)pending->witness, sizeof pending->witness, &said);
     if (said != NULL) {
         rocksdb_free(said);

@@ -4,61 +4,22 @@
  * RocksDB opens a copy whose log is damaged up to there. But it writes out each family by itself, and refuses when one
  * of them was written out past the damage: then the families would not be of one moment. The records are one family and
  * the index is made of them. So they are read alone, as they were at some moment, and written into a new store, with
- * every chunk that can be read. Verification names a file whose chunks were lost.
+ * the files, or in format 4 every chunk that can be read. Verification names a file whose chunks were lost.
  *
  * (With atomic_flush all families would be written out together. But once a compaction has met a full disk, RocksDB 7.8
  * fails at the next such writing out, and may hang when it is closed.)
  */
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/limits.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 static const size_t batch_bytes = 4 * EVD_MIB;
 static const uint64_t write_buffer_bytes = 256 * EVD_MIB, block_cache_bytes = 32 * EVD_MIB;
-
-/* What an earlier restore left. */
-
-static bool is_itself(const char *name) {
-    return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
-}
-
-static bool holds_files_alone(DIR *stream) {
-    struct stat is;
-    for (const char *name; (name = evd_next_name(stream)) != NULL;)
-        if (!is_itself(name) && (fstatat(dirfd(stream), name, &is, AT_SYMLINK_NOFOLLOW) != 0 || !S_ISREG(is.st_mode)))
-            return false;
-    return errno == 0;
-}
-
-static bool delete_files(DIR *stream) {
-    rewinddir(stream);
-    for (const char *name; (name = evd_next_name(stream)) != NULL;)
-        if (!is_itself(name) && unlinkat(dirfd(stream), name, 0) != 0) return false;
-    return errno == 0;
-}
-
-/* A restore makes a directory with files in it. Whatever else stands there is somebody's. */
-static bool discard(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    int file = open(directory, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    if (file < 0 && errno == ENOENT) return true;
-    DIR *stream = file < 0 ? NULL : fdopendir(file);
-    bool ours = stream != NULL && holds_files_alone(stream);
-    bool gone = ours && delete_files(stream) && rmdir(directory) == 0;
-    int error = errno;
-    if (stream != NULL)
-        (void)closedir(stream);
-    else if (file >= 0)
-        (void)close(file);
-    if (!ours) return EVD_REFUSE(ret_error, "%s was not created by a restore; move it away first.", directory);
-    return gone || EVD_REFUSE(ret_error, "%s, which an earlier restore left, cannot be deleted: %s.", directory,
-                              strerrordesc_np(error));
-}
 
 /* The records, written anew. */
 
@@ -123,8 +84,9 @@ static bool add_records(struct rewriting *rewriting, enum evd_family family, roc
 static bool copy_family(struct rewriting *rewriting, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     struct evd_database from;
     if (!evd_database_open_family(&from, &rewriting->options, rewriting->from, family, ret_error)) return false;
-    bool is_copied = true;
-    if (from.families[family] != NULL) {
+    bool is_copied = family != EVD_FAMILY_CHUNKS || from.families[family] == NULL ||
+                     evd_database_add_chunks(&rewriting->to, &rewriting->options, rewriting->from, ret_error);
+    if (is_copied && from.families[family] != NULL) {
         rocksdb_readoptions_t *options = evd_read_options_new();
         rocksdb_iterator_t *at = rocksdb_create_iterator_cf(from.base, options, from.families[family]);
         is_copied = add_records(rewriting, family, at, ret_error);
@@ -155,11 +117,17 @@ static bool copy_families(struct rewriting *rewriting, char ret_error[EVD_EMBEDD
     return (has_chunks && !rewriting->has_deleted_log) || copy_past_damage(rewriting, EVD_FAMILY_CHUNKS, ret_error);
 }
 
+static bool move_files(const char *from, const char *to) {
+    char source[PATH_MAX], target[PATH_MAX];
+    return evd_path_join(from, EVD_FILES_DIRECTORY, source) && evd_path_join(to, EVD_FILES_DIRECTORY, target) &&
+           (rename(source, target) == 0 || errno == ENOENT) && evd_directory_sync(to);
+}
+
 static bool rewrite(const char *from, const char *to, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     struct rewriting rewriting = {.from = from, .batch = rocksdb_writebatch_create()};
     evd_database_options_init(&rewriting.options, write_buffer_bytes, block_cache_bytes);
     bool written = mkdir(to, 0700) == 0 && evd_database_open(&rewriting.to, &rewriting.options, to, true, ret_error) &&
-                   copy_families(&rewriting, ret_error);
+                   copy_families(&rewriting, ret_error) && move_files(from, to);
     evd_database_close(&rewriting.to);
     evd_database_options_done(&rewriting.options);
     rocksdb_writebatch_destroy(rewriting.batch);
@@ -184,7 +152,7 @@ static bool rescue(const struct evd_embedded_options *options, const char *damag
     if (strstr(ret_error, "ahead of WALs") == NULL || rename(options->directory, damaged) != 0 ||
         !rewrite(damaged, options->directory, ignored) || !opens(options, ignored))
         return false;
-    (void)discard(damaged, ignored); /* the next restore tries again */
+    (void)evd_directory_discard(damaged, ignored); /* the next restore tries again */
     return !EVD_REFUSE(ret_error, "A log is damaged; the records that can be read were written into a new store.");
 }
 
@@ -194,7 +162,7 @@ bool evd_embedded_restore(const struct evd_embedded_options *options, const char
     ret_error[0] = '\0';
     if (snprintf(damaged, sizeof damaged, "%s.damaged", options->directory) >= (int)sizeof damaged)
         return EVD_REFUSE(ret_error, "The path %.200s… is too long.", options->directory);
-    return discard(options->directory, ret_error) && discard(damaged, ret_error) &&
+    return evd_directory_discard(options->directory, ret_error) && evd_directory_discard(damaged, ret_error) &&
            evd_embedded_copy(from, options->directory, ret_error) &&
            (opens(options, ret_error) || rescue(options, damaged, ret_error));
 }

@@ -79,13 +79,9 @@ struct evd_store_result evd_session_pin(struct evd_session *session, const struc
         at[i] = (const char *)bytes[i];
         sizes[i] = EVD_RECORD_KEY_BYTES;
     }
-    for (size_t first = 0, end = 0; first < count; first = end) {
-        rocksdb_column_family_handle_t *family = evd_family_of(store, keys[first].in);
-        while (end < count && evd_family_of(store, keys[end].in) == family)
-            end++;
-        rocksdb_batched_multi_get_cf(store->database.base, session->read_options, family, end - first, at + first,
-                                     sizes + first, session->pinned + first, said + first, false);
-    }
+    rocksdb_batched_multi_get_cf(store->database.base, session->read_options,
+                                 store->database.families[EVD_FAMILY_RECORDS], count, at, sizes, session->pinned, said,
+                                 false);
     for (size_t i = 0; i < count; i++) {
         if (said[i] == NULL) continue;
         enum evd_store_status status = read_status(said[i]);

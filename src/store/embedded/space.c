@@ -29,7 +29,10 @@ void evd_space_done(struct evd_space *space) {
 /* Under the mutex. A disk that cannot be asked keeps its last answer; the commit itself will tell. */
 static void look(struct evd_space *space, int64_t now_ms) {
     struct statvfs disk;
-    if (statvfs(space->directory, &disk) == 0) space->free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
+    if (statvfs(space->directory, &disk) == 0) {
+        space->free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
+        space->disk_bytes = (uint64_t)disk.f_blocks * disk.f_frsize;
+    }
     space->read_at_ms = now_ms;
     space->written_bytes = 0;
     space->commits = 0;
@@ -56,6 +59,20 @@ bool evd_space_admits(struct evd_space *space, uint64_t size_bytes) {
     full = space->free_bytes < space->floor_bytes || space->free_bytes - space->floor_bytes < size_bytes;
     (void)pthread_mutex_unlock(&space->mutex);
     return !full;
+}
+
+bool evd_space_admits_in_reserve(struct evd_space *space, uint64_t size_bytes) {
+    return evd_space_admits(space, size_bytes) || evd_space_look(space) >= space->floor_bytes / 2 + size_bytes;
+}
+
+/* The margin is a tenth of the disk, and at most 1 GiB. */
+bool evd_space_has_room(struct evd_space *space, uint64_t size_bytes) {
+    static const uint64_t most_margin_bytes = 1024 * EVD_MIB;
+    uint64_t free_bytes = evd_space_look(space);
+    (void)pthread_mutex_lock(&space->mutex);
+    uint64_t margin_bytes = space->disk_bytes / 10 < most_margin_bytes ? space->disk_bytes / 10 : most_margin_bytes;
+    (void)pthread_mutex_unlock(&space->mutex);
+    return free_bytes >= space->floor_bytes + margin_bytes + size_bytes;
 }
 
 bool evd_space_suffices_to_open(struct evd_space *space) {

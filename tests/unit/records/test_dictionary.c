@@ -131,6 +131,7 @@ static const struct {
     {116, EVD_IN_STUDY_FILE, {"contentId"}},
     {117, EVD_IN_FILE_CONTENT, {"sizeBytes"}},
     {118, EVD_IN_FILE_CONTENT, {"sweepAt"}},
+    {163, EVD_IN_FILE_CONTENT, {"usageChange"}},
     {12, EVD_IN_OPEN_OPERATION, {"operationId"}},
     {13, EVD_IN_STUDY_IDENTITY, {"studyId"}},
     {14, EVD_IN_FORM_SESSION_VERSION, {"studyId", "authorId", "stamp"}},

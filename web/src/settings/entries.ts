@@ -24,6 +24,7 @@ const ACTIONS: Record<string, string | null> = {
   RenameProject: 'Renamed the project',
   SetMember: 'Changed a member’s roles',
   CreateInvitation: 'Created an invitation',
+  DeleteFile: 'Deleted a colleague’s file',
   RevokeInvitation: 'Revoked an invitation',
   AcceptInvitation: 'Joined the project',
   SignUp: 'Joined the project',

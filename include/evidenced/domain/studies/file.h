@@ -8,11 +8,13 @@
 #define EVIDENCED_DOMAIN_FILE_H
 
 #include "evidenced/domain/stages/admission.h"
+#include "evidenced/records/keys.h"
 
-/** `sha256` is in lower-case hexadecimal. */
-evd_uuid evd_file_content_id(evd_uuid project, struct evd_text sha256);
 evd_uuid evd_file_chunk_id(const struct evd_file_content *content, int64_t number);
 evd_uuid evd_study_file_id(evd_uuid study, evd_uuid content);
+
+/** A new chunk record. Borrows `bytes`, and the digest of `content`. */
+struct evd_file_chunk evd_file_chunk_of(const struct evd_file_content *content, int64_t number, struct evd_text bytes);
 
 /** The number of chunks when all are stored. */
 int64_t evd_file_chunk_total(const struct evd_file_content *content);
@@ -58,8 +60,9 @@ bool evd_file_uploader_is_visible(const struct evd_membership *viewer, evd_uuid 
 /**
  * Has the study reached a stage that needs its full text? With a nil `stage`, those are the stages that require an
  * inclusion or have a form, or all studies while there is no such stage. Studies marked `notRetrieved` count.
+ * One that the stage itself excluded does not, unless that outcome is hidden from the viewer.
  */
-bool evd_study_needs_full_text(const struct evd_workflow *workflow, evd_uuid stage, const struct evd_study *study,
-                               struct evd_arena *arena);
+bool evd_study_needs_full_text(const struct evd_membership *viewer, const struct evd_workflow *workflow, evd_uuid stage,
+                               const struct evd_study *study, struct evd_arena *arena);
 
 #endif

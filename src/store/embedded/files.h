@@ -1,0 +1,70 @@
+/*
+ * The bytes of chunks are kept outside RocksDB, in one plain file for each content: files/PROJECT-SHA256.
+ *
+ * A chunk's stored record has a reference in place of its bytes: their size and digest. The bytes are synced before
+ * the record commits. A file's name fixes the value of every byte, so concurrent uploads, failed commits and repairs
+ * can only write what belongs there, and backups may share the file by a hard link.
+ *
+ * A file is deleted when neither the store nor any open snapshot has its content record. A commit that writes bytes or
+ * deletes a content holds `files_lock` shared; the collector holds it exclusively from its check to the unlink.
+ */
+#ifndef EVIDENCED_STORE_EMBEDDED_FILES_H
+#define EVIDENCED_STORE_EMBEDDED_FILES_H
+
+#include "internal.h"
+
+#include <limits.h>
+
+#define EVD_FILES_DIRECTORY "files"
+#define EVD_INVENTORY_NAME  "INVENTORY"
+
+enum { EVD_DIGEST_TEXT_BYTES = 2 * EVD_SHA256_BYTES };
+
+/** False, with errno set: the path is too long. */
+bool evd_path_join(const char *directory, const char *name, char ret_path[PATH_MAX]);
+/** False, with errno set: it cannot be opened or synced. */
+bool evd_directory_sync(const char *path);
+/** Deletes what an interrupted backup or restore left there. False, and a sentence: it holds anything else. */
+bool evd_directory_discard(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+
+/** FULL or UNAVAILABLE, for the errno of a failed write. */
+enum evd_store_status evd_write_error_status(int error);
+
+/* Writes the bytes of chunks, and syncs a file once for each run of its chunks. */
+struct evd_file_writer {
+    const struct evd_embedded *store;
+    char path[PATH_MAX]; /* of `file`; empty: none is open */
+    int file;
+    bool is_new; /* its name may not be durable yet */
+};
+
+/**
+ * Writes a chunk's bytes, and replaces *image by the record to store, whose bytes the caller frees. Leaves any other
+ * record as it is. Returns OK, FULL or UNAVAILABLE.
+ */
+enum evd_store_status evd_file_writer_add(struct evd_file_writer *writer, const struct evd_key *key,
+                                          struct evd_image *image);
+/** Syncs and closes the open file, if any. */
+enum evd_store_status evd_file_writer_finish(struct evd_file_writer *writer);
+
+/** Replaces a stored chunk by one with its bytes, in the arena; by one without any if they are damaged or missing. */
+enum evd_store_status evd_file_chunk_load(const struct evd_embedded *store, const struct evd_key *key,
+                                          struct evd_arena *arena, struct evd_image *image);
+
+/**
+ * The size that the content record of the file with this name states. 0: there is no such record. -1: the name is not
+ * one of ours, or the record cannot be read. Call inside the gate.
+ */
+int64_t evd_file_content_size(const struct evd_embedded *store, const rocksdb_readoptions_t *options, const char *name);
+
+/** Deletes the files that have no content record. False: some may be left, so call again. Call inside the gate. */
+bool evd_files_collect(struct evd_embedded *store);
+
+/** Moves the chunks of format 4 into files. On false, ret_error says why and the next call resumes. */
+bool evd_files_migrate(struct evd_embedded *store, const struct evd_embedded_options *options,
+                       char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+
+/** Lists the files of a new backup. `session` began before its checkpoint. False, with errno set: it failed. */
+bool evd_inventory_write(const struct evd_session *session, const char *directory);
+
+#endif
