@@ -135,6 +135,32 @@ static bool is_of_the_fleet(evd_collection in) {
     return in == EVD_IN_SERVICE || in == EVD_IN_INSTANCE;
 }
 
+/* A collection counts as per-project until it is listed here, so a new one cannot become a hot record unnoticed. */
+static bool is_uncontended(evd_collection in) {
+    static const evd_collection listed[] = {
+        /* Of one study or file. */
+        EVD_IN_STUDY, EVD_IN_STUDY_IDENTITY, EVD_IN_SECONDARY_IDENTITY, EVD_IN_STUDY_FINGERPRINT, EVD_IN_EXTERNAL_ID,
+        EVD_IN_CITATION, EVD_IN_STUDY_EVENT, EVD_IN_STUDY_LISTING, EVD_IN_SEARCH_ENTRY, EVD_IN_DUPLICATE_PAIR,
+        EVD_IN_STUDY_TAGS, EVD_IN_STUDY_FILE, EVD_IN_FILE_CONTENT, EVD_IN_FILE_CHUNK, EVD_IN_FORM_SESSION,
+        EVD_IN_FORM_SESSION_VERSION, EVD_IN_PIN_MAP, EVD_IN_ANNOTATION_HEAD, EVD_IN_ANNOTATION_REVISION,
+        EVD_IN_REVISION_PACK, EVD_IN_SESSION_DRAFT, EVD_IN_DRAFT_COPY, EVD_IN_DRAFT_EVENT, EVD_IN_EXPOSURE,
+        EVD_IN_DECISION, EVD_IN_OUTCOME_VERSION, EVD_IN_POOL_ENTRY, EVD_IN_POOL_EVENT, EVD_IN_TASK_ENTRY,
+        EVD_IN_RECONCILIATION_DRAFT, EVD_IN_RECONCILIATION_VERSION, EVD_IN_GOLD_SNAPSHOT, EVD_IN_GOLD_HEAD,
+        EVD_IN_GOLD_QUERY, EVD_IN_IMPACT_ENTRY,
+        /* Of one person. */
+        EVD_IN_REVIEWER_QUEUE, EVD_IN_TAG_NAMES, EVD_IN_INBOX_ITEM,
+        /* Of one command. */
+        EVD_IN_COMMAND_LEDGER, EVD_IN_INTENT, EVD_IN_NOTICE_RESOLUTION, EVD_IN_PENDING_PROGRESS, EVD_IN_RANKING_CHANGE,
+        EVD_IN_SEARCH_BACKLOG, EVD_IN_IMPORT_SOURCE, EVD_IN_CHANGE_REQUEST, EVD_IN_CHANGE_BODY, EVD_IN_OPERATION,
+        EVD_IN_OPEN_OPERATION, EVD_IN_OPERATION_SCOPE};
+    return memchr(listed, in, sizeof listed) != NULL;
+}
+
+static bool is_interactive(enum evd_write_scope scope) {
+    return scope == EVD_WRITES_STUDY || scope == EVD_WRITES_CLAIMS || scope == EVD_WRITES_FILES ||
+           scope == EVD_WRITES_TAGS;
+}
+
 static void check_scope(const struct evd_call *call, const struct evd_write *write) {
     evd_collection in = write->key.in;
     enum evd_write_scope scope = call->command->scope;
@@ -142,6 +168,12 @@ static void check_scope(const struct evd_call *call, const struct evd_write *wri
         violated(call, "an interactive command writes a per-project or per-form record", type_of(write)->name);
     if (is_of_the_fleet(in) != (scope == EVD_WRITES_INSTANCES))
         violated(call, "the fleet's records are written by its own commands, which write no others",
+                 type_of(write)->name);
+    /* The exception: the first request for work under new definitions starts to fill the stage's pool. */
+    bool fills_pool = scope == EVD_WRITES_CLAIMS && in == EVD_IN_STAGE_POOL;
+    if (is_interactive(scope) && !fills_pool &&
+        (!is_uncontended(in) || evd_uuid_equal(write->key.id, call->ids.project)))
+        violated(call, "an interactive command writes a record that is_uncontended does not list",
                  type_of(write)->name);
     bool refused = call->outcome.code != EVD_OK;
     if (refused && in != EVD_IN_DRAFT_COPY && in != EVD_IN_RECONCILIATION_DRAFT)

@@ -110,6 +110,13 @@ static void derive_with_a_form(struct evd_call *call) {
     answer(call);
 }
 
+static void derive_with_an_unlisted_record(struct evd_call *call) {
+    struct evd_file_usage usage = {.base.id = call->command_id};
+    write_study(call);
+    EVD_INSERT_RECORD(call, file_usage, &usage);
+    answer(call);
+}
+
 static void derive_with_a_stage(struct evd_call *call) {
     const struct sound *state = call->state;
     write_study(call);
@@ -203,6 +210,7 @@ END_TEST
 START_TEST(an_interactive_command_that_writes_a_form_or_a_stage_dies) {
     expect_death(derive_with_a_form, "writes a per-project or per-form record (form)");
     expect_death(derive_with_a_stage, "writes a per-project or per-form record (stage)");
+    expect_death(derive_with_an_unlisted_record, "does not list (file_usage)");
 }
 END_TEST
 
