@@ -25,3 +25,20 @@ testUpgrade('a stage of a release is ranked by its votes, which are no evidence 
   assert.match((await admin.get(`${review.path}/exports/methods.txt`)).text, /\(n = 1 of 5\).*after 5 of 12 records.*\(n = 7\) were set aside\.\n/);
   await verified(review);
 });
+
+testUpgrade('a stop that set a skipped study aside no longer claims its recall', { from: ['0.3.0'] }, async ({ daemon }) => {
+  const review = await Review.create(daemon, 'Trials'), ada = await review.member('reviewer');
+  await review.addStudies([0, 1, 2].map(i => ({ title: `Stroke n${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });
+  await body(ada.post(`${screening.path}/studies/${review.studies[0]}/skip`, {}));
+  for (const study of review.studies.slice(1)) await body(screening.decide(ada, study, 'include'));
+  await ranked(screening);
+  await closeScreening(screening, { baseVersion: 1, recallTarget: '0.5' });
+  await ranked(screening);
+
+  await upgrade(daemon);
+  const { closure, methods } = await ranked(screening);
+  assert.deepEqual([closure!.targetMet, closure!.unsupported], [true, true]);
+  assert.match(methods!, /^Screening stopped after 2 of 3 records\. .*no longer shows a recall of 50%/);
+  await verified(review);
+});
