@@ -5,6 +5,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync,
 import { dirname, resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { until } from './locks/cluster.js';
+import { Browser, operatorLink, ORIGIN } from './support/browser.js';
 import { Daemon } from './support/daemon.js';
 import { assertHolds, download, flipBit, pdf, sha256, upload } from './support/full_texts.js';
 import { checked, ctl, dataOf, evidencectl, restore } from './support/integrity.js';
@@ -141,6 +142,14 @@ test('uploads stop above the reserve, and inside it one can still free space, en
   ctl(['restore', `${elsewhere}/backup`, '--data', data]);
   await daemon.restart();
   await assertHolds(review, study, two);
+});
+
+test('people sign in on a full disk', embedded, async context => {
+  const daemon = await Daemon.start({ 'sign-in-url': ORIGIN });
+  context.after(() => daemon.done());
+  if (!await setReserve(daemon, free => 1.3 * free)) return context.skip('the disk is too large');
+  const ada = await Browser.signedIn(daemon, await operatorLink(daemon));
+  assert.equal((await ada.ask('POST', '/v1/projects', { name: 'Asthma' })).problem.outcome, 'StoreFull');
 });
 
 test('on a full disk the nightly backup deletes old ones, but not the last good one', embedded, async context => {

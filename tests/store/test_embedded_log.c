@@ -258,12 +258,15 @@ START_TEST(a_restore_keeps_every_chunk_that_can_be_read) {
         put_chunk(2);
         close_without_flush();
         turn_bit(log_path, damage);
+        ck_assert_int_eq(mkdir(evd_text_print(&arena, "%s/files", directory).bytes, 0700), 0);
+        ck_assert_int_eq(link(log_path, evd_text_print(&arena, "%s/files/any", directory).bytes), 0);
         (void)snprintf(restored, sizeof restored, "%s.restored", directory);
         const struct evd_embedded_options options = {
             .directory = restored, .catalogue = &catalogue, .clock = evd_clock_system(), .free_bytes_floor = 1};
         ck_assert_msg(evd_embedded_restore(&options, directory, sentence), "%s", sentence);
         store = open_at(restored);
         ck_assert_msg(store != NULL, "%s", sentence);
+        ck_assert_int_eq(access(evd_text_print(&arena, "%s/files/any", restored).bytes, F_OK), 0);
         ck_assert(has_chunk(0));
         ck_assert_int_eq(has_chunk(1), family == EVD_FAMILY_CHUNKS);
         ck_assert_int_eq(has_chunk(2), family != EVD_FAMILY_INDEX);

@@ -221,7 +221,8 @@ void chain_check_files(struct chain *chain, const struct expected *expected) {
             chain, (family & chain->fetched) == 0 || chain_study(chain, i)->retrieval.value == EVD_RETRIEVAL_RETRIEVED,
             "study %u got a report, but is not retrieved", i);
     }
-    study_set sought = expected->present & expected->stages[ABSTRACTS].results[INCLUDED];
+    study_set sought = expected->present & expected->stages[ABSTRACTS].results[INCLUDED] &
+                       ~expected->stages[FULL_TEXT].results[EXCLUDED];
     expect_set(chain, "the missing full texts", listed(chain, &evd_command_list_missing_full_texts, OBSERVER, "id"),
                ((sought & ~expected->stages[FULL_TEXT].set_aside) | expected->in_form) & ~has_report);
     if (of_study == 0) return;
