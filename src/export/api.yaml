@@ -4,7 +4,7 @@ queries:
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-    the stage, and there is no `gold/state` or `unsure`. The default is 2.
+    the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
   unsure: Add a last column `unsure`, which is true for a Maybe.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
@@ -25,7 +25,7 @@ operations:
     tag: Exports
     summary: Export the whole review as a zip
     description: |
-      Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
+      Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores, erasures and what is withheld. Streamed.
       With `names`, `people.csv` has the names. See `docs/api/as-of.md`.
     query: {files: "Include the reports and supplements, which `files.csv` lists."}
     response: "(binary)"

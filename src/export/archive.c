@@ -1,11 +1,12 @@
 /* review.zip: every data set of a project at one cut, then the people and a manifest with the digests of what was sent.
  */
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/discontinuity.h"
 #include "export/coverage.h"
 #include "export/export.h"
 
-enum { GOLD = 1, DORMANT = 2, SINCE_FORMAT_2 = 4, ON_REQUEST = 8 };
+enum { GOLD = 1, DORMANT = 2, SINCE_FORMAT_2 = 4, ON_REQUEST = 8, SINCE_FORMAT_3 = 16 };
 
 struct data_set {
     const char *name;
@@ -19,6 +20,7 @@ struct evd_export_archive {
     struct evd_export_part *parts;
     struct evd_archive_file *files; /* parallel to `parts` */
     size_t count, begun;
+    int64_t blinded_outcomes, removed_studies;
     struct evd_text withheld; /* the header of a file that is left out unless it gets a row */
     struct evd_sha256_running digest;
     struct evd_archive_manifest manifest;
@@ -88,12 +90,55 @@ static void manifest_read(struct evd_call *call, const struct evd_export_stream 
                                        call->cut.stamp < restores.items[i].lost_until;
 }
 
+static void list_withheld(struct evd_call *call, const struct evd_export_archive *archive,
+                          struct evd_archive_manifest *manifest) {
+    const struct evd_screening_outcome pending = {.final = evd_name_of(EVD_SCREENING_PENDING)};
+    const struct {
+        const char *kind, *detail;
+        int64_t count;
+        bool applies;
+    } rows[] = {
+        {.kind = "blindedVotes",
+         .count = archive->blinded_outcomes,
+         .applies = archive->blinded_outcomes > 0,
+         .detail = "Colleagues' votes on this many undecided outcomes, because the person who exported also reviews."},
+        {.kind = "blindedTags",
+         .applies = !evd_screening_is_visible(call->membership, &pending),
+         .detail = "Colleagues' shared tags on studies that the person who exported may still have to screen."},
+        {.kind = "workOnRemovedStudies",
+         .count = archive->removed_studies,
+         .applies = archive->removed_studies > 0,
+         .detail = "Votes and answers on the records in removed-references.csv, except those that count for a merged "
+                   "record's primary."},
+        {.kind = "files",
+         .applies = evd_call_argument(call, &evd_parameter_files).number == 0,
+         .detail = "PDFs and supplements, which were not requested."},
+        {.kind = "unfinishedWork",
+         .applies = true,
+         .detail = "Drafts, extractions that are incomplete or no longer count, and private tags."},
+        {.kind = "history",
+         .applies = true,
+         .detail = "Earlier versions of votes, answers and settings, imported rows, queries, accepted checks, the "
+                   "study lists of frozen reports, and the audit log."},
+    };
+    enum { ROWS = sizeof rows / sizeof *rows };
+    manifest->withheld.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_archive_withheld, ROWS);
+    for (size_t i = 0; i < ROWS; i++)
+        if (rows[i].applies)
+            manifest->withheld.items[manifest->withheld.count++] = (struct evd_archive_withheld){
+                .kind = evd_text_from(rows[i].kind), .count = rows[i].count, .detail = evd_text_from(rows[i].detail)};
+}
+
 static bool manifest_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     struct evd_archive_manifest *manifest = call->state;
     manifest->project = call->ids.project;
     manifest->cut = evd_cut_describe(call);
     manifest->files.items = stream->archive->files;
     manifest->files.count = stream->archive->count - 1;
+    if (!evd_export_is_before_format_3(call)) {
+        manifest->format_version = 3;
+        list_withheld(call, stream->archive, manifest);
+    }
     evd_json_write(&evd_type_archive_manifest, manifest, out);
     evd_buffer_add_byte(out, '\n');
     return false;
@@ -130,6 +175,12 @@ static const struct data_set project_sets[] = {
     {"sources.csv", &evd_source_import_sources, "currentOnly", SINCE_FORMAT_2},
     {"retrieval.csv", &evd_source_retrieval, "currentOnly", SINCE_FORMAT_2},
     {"external-steps.csv", &evd_source_external_steps, "currentOnly", SINCE_FORMAT_2},
+    {"removed-references.csv", &evd_source_removed_references, "currentOnly", SINCE_FORMAT_3},
+    {"criteria.csv", &evd_source_criteria, "currentOnly", SINCE_FORMAT_3},
+    {"stages.csv", &evd_source_stages, "currentOnly", SINCE_FORMAT_3},
+    {"stopping.csv", &evd_source_stopping, "currentOnly", SINCE_FORMAT_3},
+    {"tags.csv", &evd_source_shared_tags, "currentOnly", SINCE_FORMAT_3},
+    {"frozen-reports.csv", &evd_source_frozen_reports, "currentOnly", SINCE_FORMAT_3},
     {EVD_EXPORT_FILES_TABLE, &evd_source_files, "currentOnly", ON_REQUEST},
     {"people.csv", &people_source, "currentOnly", 0},
     {"manifest.json", &manifest_source, "currentOnly", 0},
@@ -155,6 +206,7 @@ static void plan_read(struct evd_call *call, const struct evd_export_stream *str
 static void add_file(const struct evd_call *call, struct evd_export_archive *archive, const struct data_set *set,
                      evd_uuid form, struct evd_text name) {
     if ((set->flags & SINCE_FORMAT_2) != 0 && evd_export_is_format_1(call)) return;
+    if ((set->flags & SINCE_FORMAT_3) != 0 && evd_export_is_before_format_3(call)) return;
     if ((set->flags & ON_REQUEST) != 0 && evd_call_argument(call, &evd_parameter_files).number == 0) return;
     archive->parts[archive->count] = (struct evd_export_part){.source = set->source,
                                                               .form = form,
@@ -214,6 +266,8 @@ static void add_page(struct evd_export_stream *stream, struct evd_text page) {
     file->size_bytes += (int64_t)page.size_bytes;
     file->records = stream->part.records;
     file->gold = stream->part.gold;
+    if (stream->part.source == &evd_source_outcomes) archive->blinded_outcomes = stream->part.blinded_outcomes;
+    if (stream->part.source == &evd_source_removed_references) archive->removed_studies = stream->part.records;
 }
 
 static void drop_file(struct evd_export_archive *archive) {

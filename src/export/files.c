@@ -8,7 +8,7 @@
 
 #include <ctype.h>
 
-enum { NAME_BYTES = 100 };
+enum { NAME_BYTES = 100, EXTENSION_BYTES = 10 };
 
 const struct evd_parameter evd_parameter_files = {.name = "files", .kind = EVD_PARAMETER_FLAG};
 
@@ -60,15 +60,27 @@ static struct evd_outcome files_refuse(struct evd_call *call, struct evd_export_
     return evd_outcome_of(piece->is_in_cut && piece->bytes.size_bytes == 0 ? EVD_STORE_IS_CORRUPT : EVD_OK);
 }
 
-/* Unique, and valid on every file system. The end of a long name is kept, for its extension. */
-static struct evd_text path_of(const struct evd_study_file *file, struct evd_arena *arena) {
+/* The start of a long name, in whole characters, and its extension. */
+static struct evd_text shortened(struct evd_text name, struct evd_arena *arena) {
+    if (name.size_bytes <= NAME_BYTES) return name;
+    const char *end = name.bytes + name.size_bytes, *dot = memrchr(end - EXTENSION_BYTES, '.', EXTENSION_BYTES);
+    int extension_bytes = dot == NULL ? 0 : (int)(end - dot), start_bytes = NAME_BYTES - extension_bytes;
+    while (((uint8_t)name.bytes[start_bytes] & 0xC0U) == 0x80U)
+        start_bytes--;
+    return evd_text_print(arena, "%.*s%.*s", start_bytes, name.bytes, extension_bytes, end - extension_bytes);
+}
+
+/* Unique, and valid on every file system. Formats 1 and 2 keep only ASCII, and the end of a long name. */
+static struct evd_text path_of(const struct evd_study_file *file, bool is_old_format, struct evd_arena *arena) {
     char study[EVD_UUID_TEXT_BYTES + 1], id[EVD_UUID_TEXT_BYTES + 1], name[NAME_BYTES + 1] = "";
-    size_t start = file->name.size_bytes > NAME_BYTES ? file->name.size_bytes - NAME_BYTES : 0;
+    struct evd_text given = is_old_format ? file->name : shortened(file->name, arena);
+    size_t start = given.size_bytes > NAME_BYTES ? given.size_bytes - NAME_BYTES : 0;
     evd_uuid_format(file->study, study);
     evd_uuid_format(file->base.id, id);
-    for (size_t i = start; i < file->name.size_bytes; i++) {
-        char byte = file->name.bytes[i];
-        bool is_kept = isalnum((uint8_t)byte) || byte == '-' || (byte == '.' && i + 1 < file->name.size_bytes);
+    for (size_t i = start; i < given.size_bytes; i++) {
+        uint8_t byte = (uint8_t)given.bytes[i];
+        bool is_kept = isalnum(byte) || byte == '-' || (byte == '.' && i + 1 < given.size_bytes) ||
+                       (byte >= 0x80 && !is_old_format);
         name[i - start] = (char)(is_kept ? byte : '_');
     }
     return evd_text_print(arena, "files/%s/%.13s-%s", study, id, name);
@@ -76,7 +88,7 @@ static struct evd_text path_of(const struct evd_study_file *file, struct evd_are
 
 static void begin_file(struct evd_call *call, struct evd_export_stream *stream, const struct evd_study_file *file) {
     struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, &stream->part.files->table);
-    struct evd_text path = path_of(file, evd_call_arena(call));
+    struct evd_text path = path_of(file, evd_export_is_before_format_3(call), evd_call_arena(call));
     evd_zip_begin(evd_archive_zip(stream), path.bytes);
     evd_sheet_id(&writer, file->study);
     evd_sheet_id(&writer, file->base.id);

@@ -29,17 +29,6 @@ static struct page *page_read(struct evd_call *call, const struct evd_export_str
     return page;
 }
 
-static struct evd_sheet_writer page_start(struct evd_export_stream *stream, struct evd_buffer *out,
-                                          const char *header) {
-    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
-    if (stream->part.has_header) return writer;
-    stream->part.has_header = true;
-    evd_sheet_start(&stream->sheet, out);
-    evd_sheet_header(&writer, header);
-    evd_sheet_end_row(&writer);
-    return writer;
-}
-
 /* sources.csv */
 
 static void sources_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -68,8 +57,8 @@ static void source_row(struct evd_sheet_writer *writer, const struct evd_operati
 
 static bool sources_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct page *page = call->state;
-    struct evd_sheet_writer writer =
-        page_start(stream, out, "importId,importedAt,source,sourceType,status,added,matched,refused,fileDigest");
+    struct evd_sheet_writer writer = evd_export_page_start(
+        stream, out, "importId,importedAt,source,sourceType,status,added,matched,refused,fileDigest");
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_operation *operation = (const struct evd_operation *)page->records[i];
         stream->part.after = (struct evd_study_cursor){operation->requested_at, operation->base.id};
@@ -92,8 +81,8 @@ static void steps_read(struct evd_call *call, const struct evd_export_stream *st
 
 static bool steps_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct page *page = call->state;
-    struct evd_sheet_writer writer =
-        page_start(stream, out, "stepId,recordedAt,recordedBy,kind,count,sourceType,source,reason,supersededBy");
+    struct evd_sheet_writer writer = evd_export_page_start(
+        stream, out, "stepId,recordedAt,recordedBy,kind,count,sourceType,source,reason,supersededBy");
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_external_step *step = (const struct evd_external_step *)page->records[i];
         const struct evd_external_step *correction = page->related[i];

@@ -271,6 +271,7 @@ static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_
     for (size_t i = 0; i < page->profile_count; i++) {
         const struct evd_screening_outcome *outcome = entry->screenings[i].outcome;
         if (entry->screenings[i].count == 0) continue;
+        page->part->blinded_outcomes += entry->screenings[i].is_blinded;
         key_cells(page, entry->study, page->profiles[i], outcome->profile_seq);
         write_result(&page->writer, &entry->screenings[i]);
         evd_sheet_text(&page->writer, evd_name_text(&evd_names_screening_result, outcome->candidate));

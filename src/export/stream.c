@@ -5,10 +5,26 @@ const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = 
 const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
 
 const struct evd_parameter evd_parameter_format_version = {
-    .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 2};
+    .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 3};
 
 bool evd_export_is_format_1(const struct evd_call *call) {
     return evd_call_argument(call, &evd_parameter_format_version).number == 1;
+}
+
+bool evd_export_is_before_format_3(const struct evd_call *call) {
+    uint64_t version = evd_call_argument(call, &evd_parameter_format_version).number;
+    return version == 1 || version == 2;
+}
+
+struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
+                                              const char *header) {
+    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
+    if (stream->part.has_header) return writer;
+    stream->part.has_header = true;
+    evd_sheet_start(&stream->sheet, out);
+    evd_sheet_header(&writer, header);
+    evd_sheet_end_row(&writer);
+    return writer;
 }
 
 static void release_arena(void *arena) {

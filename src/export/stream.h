@@ -32,6 +32,7 @@ struct evd_export_part {
     bool is_dormant; /* it holds the sessions on studies that are in no stage of the form, and no others */
     bool has_header;
     int64_t records;
+    int64_t blinded_outcomes;     /* those whose other votes the caller may not see yet */
     struct evd_gold_counts *gold; /* in the call's arena; NULL unless the file is gold with states */
     struct evd_study_cursor after;
     struct evd_export *sessions;
@@ -56,12 +57,22 @@ extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_p
 /** Did the request ask for the rows and columns of format version 1? */
 bool evd_export_is_format_1(const struct evd_call *call);
 
+/** Or for those of 1 or 2? Version 3 changed only review.zip. */
+bool evd_export_is_before_format_3(const struct evd_call *call);
+
+/** A writer for the next page of a table. The first page gets the header. */
+struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
+                                              const char *header);
+
 extern const struct evd_export_source evd_source_answers, evd_source_answers_long, evd_source_answers_ndjson,
     evd_source_series, evd_source_columns, evd_source_form_manifest, evd_source_references, evd_source_references_ris,
     evd_source_studies, evd_source_decisions, evd_source_outcomes, evd_source_screening, evd_source_archive;
 
 extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval,
     evd_source_links, evd_source_adjudications, evd_source_quotes, evd_source_exclusion_quotes;
+
+extern const struct evd_export_source evd_source_criteria, evd_source_stages, evd_source_stopping,
+    evd_source_shared_tags, evd_source_frozen_reports, evd_source_removed_references;
 
 /* For review.zip only. It adds its own entries to the archive, the last of which is its table. */
 #define EVD_EXPORT_FILES_TABLE "files.csv"

@@ -94,6 +94,10 @@ static size_t reference_row(struct evd_study_export_page *page, const struct evd
     return 1;
 }
 
+static size_t removed_reference_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    return entry->removal == NULL ? 0 : reference_row(page, entry);
+}
+
 static size_t ris_record(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
     evd_reference_write_ris(entry->study, page->writer.csv.buffer);
     return 1;
@@ -119,5 +123,6 @@ static size_t status_row(struct evd_study_export_page *page, const struct evd_st
 }
 
 EVD_STUDY_SOURCE(references, .is_editable = true, .header = references_header, .rows = reference_row);
+EVD_STUDY_SOURCE(removed_references, .lists_removed = true, .header = references_header, .rows = removed_reference_row);
 EVD_STUDY_SOURCE(references_ris, .rows = ris_record);
 EVD_STUDY_SOURCE(studies, .lists_removed = true, .header = status_header, .rows = status_row);

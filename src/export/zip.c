@@ -2,6 +2,7 @@
 
 #include <archive.h>
 #include <archive_entry.h>
+#include <locale.h>
 #include <stdio.h>
 
 enum { PIECE_BYTES = 64 * 1024 };
@@ -9,7 +10,8 @@ enum { PIECE_BYTES = 64 * 1024 };
 struct evd_zip {
     const struct evd_arena *arena;
     struct archive *writer;
-    FILE *output; /* in memory, but not the arena's: no jump may cross libarchive */
+    locale_t utf8; /* libarchive flags a name as UTF-8 only in such a locale; NULL if the system has none */
+    FILE *output;  /* in memory, but not the arena's: no jump may cross libarchive */
     char *bytes;
     size_t size_bytes;
 };
@@ -18,6 +20,7 @@ static void release(void *context) {
     struct evd_zip *zip = context;
     (void)archive_write_free(zip->writer);
     if (zip->output != NULL) (void)fclose(zip->output);
+    if (zip->utf8 != NULL) freelocale(zip->utf8);
     free(zip->bytes);
 }
 
@@ -29,6 +32,7 @@ struct evd_zip *evd_zip_new(struct evd_arena *arena) {
     struct evd_zip *zip = EVD_NEW(arena, struct evd_zip);
     evd_arena_defer(arena, release, zip);
     zip->arena = arena;
+    zip->utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", NULL);
     zip->writer = archive_write_new();
     zip->output = open_memstream(&zip->bytes, &zip->size_bytes);
     require(zip, zip->writer != NULL && zip->output != NULL);
@@ -44,7 +48,9 @@ void evd_zip_begin(struct evd_zip *zip, const char *name) {
     require(zip, entry != NULL);
     archive_entry_set_pathname(entry, name);
     archive_entry_set_mode(entry, AE_IFREG | 0644);
+    locale_t previous = uselocale(zip->utf8);
     int status = archive_write_header(zip->writer, entry);
+    (void)uselocale(previous);
     archive_entry_free(entry);
     require(zip, status == ARCHIVE_OK);
 }

@@ -10,7 +10,7 @@ struct evd_zip;
 /** Released with the arena. Any call may leave by the arena's escape when memory runs out. */
 struct evd_zip *evd_zip_new(struct evd_arena *arena);
 
-/** End the current entry, if any, and start one. `name` is ASCII. */
+/** End the current entry, if any, and start one. `name` is UTF-8. */
 void evd_zip_begin(struct evd_zip *zip, const char *name);
 void evd_zip_add(struct evd_zip *zip, struct evd_text content);
 void evd_zip_finish(struct evd_zip *zip);

@@ -6,6 +6,7 @@ import { until } from './locks/cluster.js';
 import { External, idle } from './support/adoption.js';
 import { newKey, type Caller } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
+import { archive } from './support/archive.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow, importCsv } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
@@ -60,6 +61,7 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
   await closeScreening(screening, { baseVersion: 1, recallTarget: '0.55' });
   const closed = await ranked(screening);
   assert.deepEqual([closed.closure!.targetMet, closed.closure!.p, closed.closure!.setAside], [true, open.stopping!.p, 18]);
+  assert.deepEqual((await archive(review)).cells('stopping.csv', 'targetMet', 'p', 'setAside'), [`true|${open.stopping!.p}|18`]);
   assert.deepEqual(closed.stopping, open.stopping); // by the target that it was closed with
   assert.match(closed.methods!, /stopped after 22 of 40 records, when .* at least 55% with 95% confidence \(p = 0\.0361\)\. .*\(n = 18\)/);
   assert.equal((await screening.next(ada)).reason, 'poolEmpty');
