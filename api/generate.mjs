@@ -360,7 +360,7 @@ function parameters(command) {
 // What is answered in lines is described by a line; a table by an example alone.
 function content(command) {
   const [type] = (command.contentType ?? 'application/json').split(';');
-  const schema = command.answer === null ? { type: 'string', ...(/sheet$|zip$/.test(type) && { format: 'binary' }) } : structure(command.answer, false);
+  const schema = command.answer === null ? { type: 'string', ...(/sheet$|zip$|octet-stream$/.test(type) && { format: 'binary' }) } : structure(command.answer, false);
   return { [type]: { schema, example: words('operations', command.name, 'response') } };
 }
 
@@ -433,9 +433,10 @@ const fileTypes = ['text/csv', 'text/tab-separated-values', 'application/x-resea
 function requestBody(command) {
   if (!command.references)
     return { required: tables.types[command.request].some(field => field.need !== 'optional'), content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
-  const file = { schema: { type: 'string', ...(command.storesFile && { format: 'binary' }) } };
+  const binaryTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : command.name === 'LoadProject' && ['application/octet-stream'];
+  const file = { schema: { type: 'string', ...(binaryTypes && { format: 'binary' }) } };
   const example = { ...file, example: words('operations', command.name, 'request') };
-  return { required: true, content: Object.fromEntries((command.storesFile ? ['application/pdf', 'application/octet-stream'] : fileTypes).map((type, i) => [type, i === 0 ? example : file])) };
+  return { required: true, content: Object.fromEntries((binaryTypes || fileTypes).map((type, i) => [type, i === 0 ? example : file])) };
 }
 
 const size = bytes => (bytes % 1048576 === 0 ? `${bytes / 1048576} MiB` : `${bytes / 1024} KiB`);

@@ -25725,6 +25725,304 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/dump-requests:
+    post:
+      operationId: requestProjectDump
+      tags:
+        - Projects
+      summary: Request a dump of a project
+      description: |-
+        Enters the dump in the audit log. Download it with the receipt's `commandId` within 10 minutes. A dump holds blinded and
+        private work, so an administrator gets it only for an archived project (`Refused`, reason `enrolment`). The operator always does.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 7c9e6679-7425-40de-944b-e07fc1f90ae7
+                stamp: "117203451199488000"
+                id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                version: 4
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RequestProjectDump
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/dump:
+    get:
+      operationId: getProjectDump
+      tags:
+        - Projects
+      summary: Download every record and file of a project
+      description: |-
+        From one snapshot, for `evidencectl project load`. `NotFound` unless the caller made the `request` in the last 10 minutes.
+        See `docs/operating/moving-a-project.md`.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: request
+          in: query
+          description: The `commandId` of the request for this dump.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+              example: EVDDUMP…
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProjectDump
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/operator/projects/{project}/dump-blocks:
+    post:
+      operationId: loadProject
+      tags:
+        - Projects
+      summary: Load the next block of a project dump
+      description: |-
+        For the operator. Send the dump's blocks in order; the project appears with the last. Repeating a block changes nothing.
+        `InUse` if the project exists or another dump of it is partly loaded, and `Fenced` while it is being erased.
+
+        The body has at most 17 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: keepMembers
+          in: query
+          description: "With the last block: members keep their roles."
+          schema:
+            type: boolean
+            default: false
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+            example: EVDDUMP…
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LoadReceipt"
+              example:
+                projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                blocks: 12
+                finished: false
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `InUse`: In use.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/InUse"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    InUse: "#/components/schemas/InUse"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: LoadProject
+      x-capability: nothing
+      x-max-bytes: 17825792
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - InUse
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/progress:
     get:
       operationId: getProgress
@@ -26684,11 +26982,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -26820,11 +27118,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -26971,11 +27269,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -27116,11 +27414,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -27270,11 +27568,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -27405,11 +27703,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -27863,11 +28161,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -28230,11 +28528,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -28353,11 +28651,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -28453,7 +28751,7 @@ paths:
         - Exports
       summary: Export the whole review as a zip
       description: |-
-        Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores and erasures. Streamed.
+        Every data set at one cut, and a manifest with classes, digests, coverage gaps, restores, erasures and what is withheld. Streamed.
         With `names`, `people.csv` has the names. See `docs/api/as-of.md`.
 
         Needs the role `admin` or `reconciler`.
@@ -28483,11 +28781,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - name: files
           in: query
           description: Include the reports and supplements, which `files.csv` lists.
@@ -28623,11 +28921,11 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. The default is 2.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
           schema:
             type: integer
             minimum: 1
-            maximum: 2
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -38586,6 +38884,26 @@ components:
             x-max-bytes: 400
           description: Its usual time points.
       additionalProperties: false
+    LoadReceipt:
+      type: object
+      description: The progress of loading a dump.
+      required:
+        - projectId
+        - blocks
+        - finished
+      properties:
+        projectId:
+          type: string
+          format: uuid
+          description: The project in the dump.
+        blocks:
+          type: integer
+          format: int64
+          minimum: 1
+          description: How many are loaded, which is the number of the next one.
+        finished:
+          type: boolean
+          description: The project now exists.
     LockHeld:
       type: object
       description: The study is locked. Another holder has the study's lock.

@@ -115,6 +115,12 @@ SEARCH_STUDIES ?= 100000
 bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/search_bench.js $(SEARCH_STUDIES)
 
+.PHONY: bench-dump
+
+# bench-dump: time and peak memory of dumping and loading a project; needs 7 GB in TMPDIR
+bench-dump: $(CLIENT)/compiled $(PROGRAMS)
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(CLIENT)/dump_bench.js 200 2000
+
 .PHONY: bench-locks bench-form bench-screening
 
 # bench-locks: locks over HTTP beside Redis and etcd, then on three daemons; adds to the results of make bench

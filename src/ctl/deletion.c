@@ -60,7 +60,8 @@ const struct evd_ctl_verb evd_ctl_verb_project_delete = {
     .most = 1,
     .takes = EVD_CTL_READING,
     .summary = "Delete an archived project with all its data. This cannot be undone.",
-    .details = "Waits until every record is erased. Backups keep the project.",
+    .details = "Waits until every record is erased. Backups keep the project. To be able to undo this, run `project "
+               "dump` first.",
     .run = project_delete,
 };
 

@@ -1,6 +1,8 @@
 /*
  * Verifying: the answer is a stream of lines, findings and at last a summary. Told as it comes, never kept.
  */
+#include "verify.h"
+
 #include "ask.h"
 #include "progress.h"
 #include "say.h"
@@ -16,6 +18,7 @@ struct findings {
     size_t line_bytes;
     json_t *last; /* the newest whole line: the summary, if nothing comes behind it */
     json_int_t count;
+    bool is_after_load;
     bool is_odd; /* some line was no JSON object, or too long */
 };
 
@@ -78,7 +81,12 @@ static enum evd_ctl_exit conclude(struct evd_ctl *ctl, struct findings *findings
     }
     if (count == 0 && findings->count == 0) return EVD_CTL_DONE;
     if (count > 0 && count == json_integer_value(json_object_get(summary, "overdue"))) {
+        if (findings->is_after_load) return EVD_CTL_DONE;
         evd_ctl_complain(ctl, "The records are consistent, but background work is overdue. See the daemon's log.");
+        return EVD_CTL_FOUND;
+    }
+    if (findings->is_after_load) {
+        evd_ctl_complain(ctl, "The project is loaded, but its records are inconsistent. Verify the original too.");
         return EVD_CTL_FOUND;
     }
     evd_ctl_complain(ctl, "The stored records are inconsistent; nothing was changed.");
@@ -86,11 +94,15 @@ static enum evd_ctl_exit conclude(struct evd_ctl *ctl, struct findings *findings
     return EVD_CTL_FOUND;
 }
 
-static enum evd_ctl_exit verify(struct evd_ctl *ctl) {
+/* loaded: NULL for the project of --project. */
+static enum evd_ctl_exit verify_project(struct evd_ctl *ctl, const char *loaded) {
     struct evd_ctl_progress progress;
-    struct findings findings = {.ctl = ctl, .progress = &progress, .line = evd_arena_alloc(&ctl->arena, LINE_BYTES)};
+    struct findings findings = {.ctl = ctl,
+                                .progress = &progress,
+                                .is_after_load = loaded != NULL,
+                                .line = evd_arena_alloc(&ctl->arena, LINE_BYTES)};
     const struct evd_ctl_sink sink = {.take = take, .self = &findings};
-    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_VERIFY, NULL, NULL);
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_VERIFY, loaded, NULL);
     struct evd_ctl_answer answer;
     evd_ctl_progress_init(&progress, "Verifying", true);
     call.sink = &sink;
@@ -106,6 +118,14 @@ static enum evd_ctl_exit verify(struct evd_ctl *ctl) {
     }
     json_decref(findings.last);
     return status;
+}
+
+enum evd_ctl_exit evd_ctl_verify_loaded(struct evd_ctl *ctl, const char *project) {
+    return verify_project(ctl, project);
+}
+
+static enum evd_ctl_exit verify(struct evd_ctl *ctl) {
+    return verify_project(ctl, NULL);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_verify = {

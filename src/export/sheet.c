@@ -2,10 +2,9 @@
 
 #include "evidenced/base/clock.h"
 #include "evidenced/domain/results/dataset.h"
+#include "evidenced/runtime/temporary.h"
 
-#include <fcntl.h>
 #include <inttypes.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 #include <xlsxwriter.h>
 
@@ -145,26 +144,9 @@ void evd_sheet_end_row(struct evd_sheet_writer *writer) {
         evd_csv_write_end(&writer->csv);
 }
 
-static const char *directory_of(const struct evd_call *call) {
-    return call->temporary.directory != NULL ? call->temporary.directory : P_tmpdir;
-}
-
-static FILE *open_unnamed(struct evd_call *call) {
-    char *path = (char *)(uintptr_t)evd_text_print(evd_call_arena(call), "%s/XXXXXX", directory_of(call)).bytes;
-    int descriptor = mkostemp(path, O_CLOEXEC);
-    if (descriptor < 0) return NULL;
-    (void)unlink(path);
-    FILE *file = fdopen(descriptor, "w+");
-    // cppcheck-suppress doubleFree ; a failed fdopen leaves the descriptor open
-    if (file == NULL) (void)close(descriptor);
-    return file;
-}
-
 /* libxlsxwriter does not check its writes, so the space is checked beforehand. */
 static bool has_disk_space(const struct evd_export_sheet *sheet, const struct evd_call *call) {
-    struct statvfs disk;
-    return statvfs(directory_of(call), &disk) == 0 &&
-           disk.f_bavail * disk.f_frsize >= call->temporary.free_bytes_floor + sheet->disk_bytes;
+    return evd_temporary_has_room(call, sheet->disk_bytes);
 }
 
 static const struct evd_outcome no_space = {
@@ -179,7 +161,7 @@ static struct evd_outcome stage_rows(struct evd_export_sheet *sheet, struct evd_
         return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
                                     .detail =
                                         EVD_TEXT("An XLSX export holds at most 128 MiB of text. Export CSV instead.")};
-    if (sheet->cells == NULL) sheet->cells = open_unnamed(call);
+    if (sheet->cells == NULL) sheet->cells = evd_temporary_open(call);
     bool ok = sheet->cells != NULL && has_disk_space(sheet, call) &&
               fwrite(rows.bytes, 1, rows.size_bytes, sheet->cells) == rows.size_bytes;
     return ok ? evd_ok() : no_space;
@@ -255,9 +237,10 @@ static lxw_error write_cells(struct conversion *to, FILE *cells) {
 }
 
 static struct evd_outcome convert(struct evd_export_sheet *sheet, struct evd_call *call) {
-    sheet->workbook = open_unnamed(call);
+    sheet->workbook = evd_temporary_open(call);
     if (sheet->workbook == NULL || fseek(sheet->cells, 0, SEEK_SET) != 0) return no_space;
-    lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = (char *)(uintptr_t)directory_of(call)};
+    lxw_workbook_options options = {.constant_memory = LXW_TRUE,
+                                    .tmpdir = (char *)(uintptr_t)evd_temporary_directory(call)};
     const char *path = evd_text_print(evd_call_arena(call), "/proc/self/fd/%d", fileno(sheet->workbook)).bytes;
     struct conversion to = {.book = workbook_new_opt(path, &options), .is_editable = sheet->is_editable};
     if (to.book == NULL) evd_arena_exhausted(evd_call_arena(call));

@@ -313,6 +313,7 @@ static bool writes_to_project(const struct evd_call *call) {
 static void stop_job_of_deleted_project(struct evd_call *call) {
     const struct evd_project_deletion *deletion;
     if (!call->command->of_service || !evd_uuid_is_nil(call->ids.operation) || !writes_to_project(call)) return;
+    if (evd_reader_has(call, EVD_IN_PROJECT_LOAD, call->ids.project)) return; /* it erases an abandoned load */
     EVD_WANT(call, PROJECT_DELETION, call->ids.project, &deletion);
     evd_reader_fetch(call);
     if (deletion != NULL) evd_attempt_settle(call, evd_outcome_of(EVD_NOT_FOUND));

@@ -197,7 +197,7 @@ static void check_write(struct evd_call *call, const struct sought *written, con
     check_scope(call, write);
     if (write->before.size_bytes > 0 && is_append_only(write->key.in) && !call->writes->erases)
         violated(call, "an append-only record is replaced or deleted", type_of(write)->name);
-    if (write->kind == EVD_DELETE) return;
+    if (write->kind == EVD_DELETE || call->writes->copies) return;
     if (write->kind == EVD_REPLACE) checking.before = decode(call, type_of(write), write->before);
     (void)walk_references(type_of(write), decode(call, type_of(write), write->after), check_reference, &checking);
 }

@@ -12,6 +12,7 @@ struct evd_definition_cache {
     struct evd_cached_definition *buckets[BUCKETS];
     size_t held_bytes, cap_bytes;
     uint64_t uses;
+    int64_t epoch;
 };
 
 struct evd_definition_cache *evd_definition_cache_new(size_t cap_bytes) {
@@ -81,8 +82,8 @@ static bool fill(struct evd_cached_definition *cached, struct evd_image image, b
 }
 
 /* Drops the one unused longest, until the rest fits or all are in use. */
-static void make_room(struct evd_definition_cache *cache) {
-    while (cache->held_bytes > cache->cap_bytes) {
+static void make_room(struct evd_definition_cache *cache, size_t cap_bytes) {
+    while (cache->held_bytes > cap_bytes) {
         struct evd_cached_definition **oldest = NULL;
         for (size_t i = 0; i < BUCKETS; i++)
             for (struct evd_cached_definition **at = &cache->buckets[i]; *at != NULL; at = &(*at)->next)
@@ -116,7 +117,7 @@ struct evd_cached_definition *evd_definition_cache_add(struct evd_definition_cac
         made = NULL;
     }
     (void)hold(cache, cached);
-    make_room(cache);
+    make_room(cache, cache->cap_bytes);
     (void)pthread_mutex_unlock(&cache->mutex);
     if (made != NULL) cached_free(made); /* another thread was first */
     return cached;
@@ -126,5 +127,27 @@ void evd_definition_cache_unref(struct evd_definition_cache *cache, struct evd_c
     (void)pthread_mutex_lock(&cache->mutex);
     assert(held->references > 0);
     held->references--;
+    (void)pthread_mutex_unlock(&cache->mutex);
+}
+
+static void clear_locked(struct evd_definition_cache *cache) {
+    make_room(cache, 0);
+    for (size_t i = 0; i < BUCKETS; i++)
+        for (struct evd_cached_definition *held = cache->buckets[i]; held != NULL; held = held->next)
+            held->project = evd_uuid_nil();
+}
+
+void evd_definition_cache_clear(struct evd_definition_cache *cache) {
+    (void)pthread_mutex_lock(&cache->mutex);
+    clear_locked(cache);
+    (void)pthread_mutex_unlock(&cache->mutex);
+}
+
+void evd_definition_cache_see(struct evd_definition_cache *cache, int64_t epoch) {
+    (void)pthread_mutex_lock(&cache->mutex);
+    if (epoch > cache->epoch) {
+        clear_locked(cache);
+        cache->epoch = epoch;
+    }
     (void)pthread_mutex_unlock(&cache->mutex);
 }

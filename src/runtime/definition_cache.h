@@ -36,4 +36,10 @@ struct evd_cached_definition *evd_definition_cache_add(struct evd_definition_cac
 
 void evd_definition_cache_unref(struct evd_definition_cache *cache, struct evd_cached_definition *held);
 
+/** Later lookups find nothing that is cached now. What is held stays valid. */
+void evd_definition_cache_clear(struct evd_definition_cache *cache);
+
+/** Clears the cache when the fleet's epoch has risen, because another daemon may be loading a project. */
+void evd_definition_cache_see(struct evd_definition_cache *cache, int64_t epoch);
+
 #endif

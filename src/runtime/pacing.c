@@ -10,11 +10,12 @@ static int64_t now_us(const struct evd_runtime *runtime) {
     return evd_clock_monotonic_us(runtime->options.clock);
 }
 
-/* Jobs, steps of operations, and the parts of an upload. Heartbeats and locks are none of these. A call that holds a
- * lane is not parked, because commands on its study would wait with it. */
+/* Jobs, steps of operations, and the parts of an upload or a load. Heartbeats and locks are none of these. A call that
+ * holds a lane is not parked, because commands on its study would wait with it. */
 static bool is_background(const struct evd_call *call) {
     if (call->lane_count > 0) return false;
-    if (call->command->path != NULL) return call->command->references && call->parts.committed > 0;
+    if (call->command->path != NULL)
+        return call->command->references && (call->parts.committed > 0 || call->command->outside);
     return call->is_background || !evd_uuid_is_nil(call->ids.operation);
 }
 

@@ -91,6 +91,7 @@ struct evd_reads {
 struct evd_writes {
     struct evd_write *items;
     size_t count, capacity;
+    bool copies; /* records of a dump, which may refer to those of a later block */
     bool erases; /* a deleted project, append-only records included */
 };
 

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/runtime/copy.h"
 #include "evidenced/store/audit.h"
 #include "runtime/private.h"
 
@@ -279,6 +280,16 @@ void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *r
     }
     memcpy(ret_records, &records, sizeof records);
     *ret_count = count;
+}
+
+struct evd_image evd_reader_image(const struct evd_call *call, evd_collection in, evd_uuid id) {
+    const struct evd_read_entry *entry = evd_reads_find(call->reads, key_of(call, in, id));
+    assert(entry != NULL && entry->image.size_bytes > 0);
+    return entry->image;
+}
+
+void evd_reader_forget_definitions(struct evd_call *call) {
+    evd_definition_cache_clear(call->runtime->definitions);
 }
 
 evd_stamp evd_reader_newest(const struct evd_call *call, evd_stamp before) {

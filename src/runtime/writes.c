@@ -3,6 +3,7 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/copy.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -61,6 +62,15 @@ void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const
     assert(read != NULL && read->image.size_bytes > 0); /* only what was read can be deleted */
     if (type->in == EVD_IN_STUDY) evd_bulk_lock_guard(call, read->record, NULL);
     *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = key, .before = read->image, .was_read = true};
+}
+
+void evd_writes_copy(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image) {
+    struct evd_key key = {.project = evd_collection_project(in, call->ids.project), .id = id, .in = in};
+    const struct evd_read_entry *read = evd_reads_find(call->reads, key);
+    assert(read != NULL && read->image.size_bytes == 0);
+    assert(evd_reader_has(call, EVD_IN_PROJECT_LOAD, call->ids.project));
+    call->writes->copies = true;
+    *add(call) = (struct evd_write){.kind = EVD_INSERT, .key = key, .after = image, .was_read = true};
 }
 
 size_t evd_writes_erase(struct evd_call *call, evd_collection in, size_t limit, evd_uuid *after) {

@@ -605,6 +605,10 @@ static void pin_deletions(void) {
 
     (void)id_in(ask_ok(&house, &evd_command_set_enrolment, ids, house.admin, command_id(20004), "{\"enrolled\":false}"),
                 "id");
+    pin_view(&evd_command_request_project_dump, ids, house.admin,
+             "get project 1\nget membership 1\nget commandLedger 1\ninsert commandLedger 1\n");
+    mark_pinned(&evd_command_get_project_dump); /* it reads the whole project */
+    mark_pinned(&evd_command_load_project);     /* test_dump.c */
     pin_view(
         &evd_command_delete_project, ids, house.admin,
         "get project 1\nget membership 1\nget knownProject 1\nget projectDeletion 1\nscan openOperation 0\n"

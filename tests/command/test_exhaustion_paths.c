@@ -5,6 +5,7 @@
  */
 #include "../support/behind.h"
 #include "../support/bulk_commands.h"
+#include "../support/dumping.h"
 #include "../support/imports.h"
 #include "../support/merging.h"
 #include "../support/publishing.h"
@@ -16,7 +17,7 @@
 #include "../support/store_fixture.h"
 #include "../support/typist.h"
 
-enum { EACH_TIMES = 3, COMMANDS_MOST = 256 };
+enum { EACH_TIMES = 3, COMMANDS_MOST = 512 };
 
 static struct house house;
 static struct shared shared;
@@ -343,8 +344,12 @@ static void delete (void) {
     ask_for(&evd_command_delete_form, form, house.admin, 900007, NULL);
     operations_finish(&house);
     (void)create(&evd_command_set_enrolment, project, 900008, "{\"enrolled\":false}");
+    struct streamed dump = dumping_dump(&house, project);
     ask_for(&evd_command_delete_project, ids, house.admin, 900009, NULL);
     view(&evd_command_get_project_deletion, ids, house.admin);
+    operations_finish(&house);
+    dumping_load(&house, project, &dump);
+    streamed_done(&dump);
 }
 
 START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_and_succeeds_next) {

@@ -112,6 +112,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer'], ['uploadFile', 'deleteFile']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listFiles', 'getFile', 'getFileStorage', 'matchFiles', 'listMissingFullTexts', 'exportMissingFullTexts']],
   [['admin'], ['listAuditLog', 'reopenProject', 'setEnrolment']],
+  [['admin'], ['requestProjectDump', 'getProjectDump']],
   [['admin'], ['deleteProject', 'deleteStage', 'deleteProfile', 'deleteForm', 'discardAbandonedDraft']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getIntegrity']],
   [['reviewer'], ['listRequestedReviews']],

@@ -162,6 +162,7 @@ struct asked *asked_twin(struct asked *asked) {
     struct asked *twin = asked_new(asked->house, call->command, call->ids, call->caller, call->command_id, NULL);
     twin->call.body = call->body;
     twin->call.media = call->media;
+    twin->call.arguments = call->arguments;
     twin->call.page = call->page;
     twin->call.options = call->options;
     twin->call.conditions = call->conditions;

@@ -6,11 +6,12 @@
 #include "commands/support.h"
 #include "evidenced/operation/phase.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
 
 #include <assert.h>
 
-enum { ERASE_BATCH = 256, MOST_HALVINGS = 8 };
+enum { ERASE_BATCH = 256, MOST_HALVINGS = 8, USUAL_LOADS = 16, EXPIRY_PERIOD_MS = 60000 };
 
 #define DELETION_COMMAND(command_name, subpath)                                                                        \
     .name = (command_name), .path = "/v1/projects/{project}" subpath, .needs = EVD_CAN_ADMINISTER, .outside = true,    \
@@ -92,6 +93,7 @@ struct deletion {
     const struct evd_own_project **own; /* parallel to `members` */
     size_t member_count;
     const struct evd_open_operation *running;
+    const struct evd_project_load *load;
 };
 
 static void progress_read(struct evd_call *call) {
@@ -131,6 +133,7 @@ static void delete_read(struct evd_call *call) {
     EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &state->known);
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->caller), &state->caller);
     evd_reader_fetch(call);
+    if (state->project == NULL && call->is_operator) EVD_WANT(call, PROJECT_LOAD, call->ids.project, &state->load);
     if (state->project == NULL || !(call->is_operator || evd_authority_has(state->caller, EVD_CAN_ADMINISTER))) return;
     state->running = other_operation(call);
     const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
@@ -159,28 +162,40 @@ static struct evd_outcome delete_refuse(struct evd_call *call) {
             evd_text_print(evd_call_arena(call), "Operation %s is still running. Wait for it, or cancel it.", id)};
 }
 
-/* A change of members or of the enrolment writes the project too, so it conflicts with this. */
-static void begin_deletion(struct evd_call *call, struct deletion *state) {
+static void begin_erasure(struct evd_call *call, struct deletion *state) {
     struct evd_project_deletion *begun = EVD_NEW(evd_call_arena(call), struct evd_project_deletion);
-    assert(state->begun == NULL); /* its id is never used again */
+    assert(state->begun == NULL || state->begun->finished_at != 0); /* a load waits for the erasure before it */
     *begun = (struct evd_project_deletion){
         .base.id = call->ids.project, .requested_by = call->caller, .requested_at = call->now_ms};
+    if (state->begun != NULL) begun->base = state->begun->base;
     state->begun = begun;
-    EVD_INSERT_RECORD(call, project_deletion, begun);
+    EVD_PUT_RECORD(call, project_deletion, begun);
+    const struct evd_erasure_cursor start = {.collection = 1};
+    (void)evd_operation_begin(call, &evd_plan_project_deletion,
+                              (struct evd_operation_start){.state = &start, .hidden = true});
+}
+
+/* Each block of a load writes its record, so it conflicts with this. */
+static void end_load(struct evd_call *call, struct deletion *state) {
+    EVD_DELETE_RECORD(call, project_load, state->load);
+    if (!state->load->is_finished) begin_erasure(call, state);
+}
+
+/* A change of members or of the enrolment writes the project too, so it conflicts with this. */
+static void begin_deletion(struct evd_call *call, struct deletion *state) {
+    begin_erasure(call, state);
     EVD_DELETE_RECORD(call, project, state->project);
     if (state->known != NULL) EVD_DELETE_RECORD(call, known_project, state->known);
     for (size_t i = 0; i < state->member_count; i++) {
         EVD_DELETE_RECORD(call, membership, state->members[i]);
         if (state->own[i] != NULL) EVD_DELETE_RECORD(call, own_project, state->own[i]);
     }
-    const struct evd_erasure_cursor start = {.collection = 1};
-    (void)evd_operation_begin(call, &evd_plan_project_deletion,
-                              (struct evd_operation_start){.state = &start, .hidden = true});
 }
 
 static void delete_derive(struct evd_call *call) {
     struct deletion *state = call->state;
     if (state->project != NULL) begin_deletion(call, state);
+    if (state->load != NULL && !state->load->is_finished) end_load(call, state);
     progress_derive(call);
 }
 
@@ -196,3 +211,29 @@ const struct evd_command evd_command_delete_project = {
     .refuse = delete_refuse,
     .derive = delete_derive,
 };
+
+/* Loads that were abandoned. */
+
+static void expiry_read(struct evd_call *call) {
+    struct deletion *state = EVD_CALL_STATE(call, deletion);
+    const struct evd_project_load *const *loads;
+    evd_reader_fetch(call);
+    size_t count =
+        evd_reader_scan_all(call, (struct evd_scan){.all_of = EVD_IN_PROJECT_LOAD, .limit = USUAL_LOADS}, &loads);
+    for (size_t i = 0; i < count; i++)
+        if (loads[i]->expires_at <= call->now_ms) state->load = loads[i];
+    if (state->load == NULL) return;
+    call->ids.project = state->load->base.id;
+    EVD_WANT(call, PROJECT_DELETION, call->ids.project, &state->begun);
+}
+
+static void expiry_derive(struct evd_call *call) {
+    struct deletion *state = call->state;
+    evd_job_run_of(call)->again = state->load != NULL;
+    if (state->load != NULL) end_load(call, state);
+}
+
+static const struct evd_command expire_loads = {EVD_JOB_COMMAND("ExpireLoads"), .read = expiry_read,
+                                                .derive = expiry_derive};
+
+const struct evd_job evd_job_expire_loads = {.command = &expire_loads, .period_ms = EXPIRY_PERIOD_MS};

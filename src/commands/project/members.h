@@ -17,6 +17,9 @@ struct evd_member_change {
 /** ValidationFailed when one of the request's `roles` is unknown. */
 struct evd_outcome evd_roles_refuse(struct evd_call *call, struct evd_texts roles);
 
+/** The member's entry in their list of projects, which is stored outside the project. */
+struct evd_own_project evd_own_project_of(const struct evd_membership *membership, const struct evd_project *project);
+
 void evd_member_change_read(struct evd_member_change *state, struct evd_call *call, evd_uuid investigator);
 
 /** NotFound without a project; SizeLimitExceeded when it has no room for a new member. */

@@ -40,9 +40,7 @@ static struct evd_membership *membership_new(struct evd_call *call, evd_uuid inv
     return membership;
 }
 
-/* Outside the project, so that its members and the operator find it. */
-static struct evd_own_project own_project_of(const struct evd_membership *membership,
-                                             const struct evd_project *project) {
+struct evd_own_project evd_own_project_of(const struct evd_membership *membership, const struct evd_project *project) {
     return (struct evd_own_project){.base.id = evd_own_project_id(membership->investigator, project->base.id),
                                     .investigator = membership->investigator,
                                     .project = project->base.id,
@@ -63,7 +61,7 @@ static void create_derive(struct evd_call *call) {
     struct evd_membership *membership = membership_new(call, call->caller, (struct evd_texts){admin, 1});
     EVD_INSERT_RECORD(call, membership, membership);
     struct evd_known_project known = {.base.id = project->base.id, .project = project->base.id, .name = project->name};
-    struct evd_own_project own = own_project_of(membership, project);
+    struct evd_own_project own = evd_own_project_of(membership, project);
     EVD_INSERT_RECORD(call, known_project, &known);
     EVD_INSERT_RECORD(call, own_project, &own);
     evd_receipt_of_record(call, &project->base);
@@ -158,7 +156,7 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
 /* The person finds the project as long as they have a role in it. */
 static void write_own_project(struct evd_call *call, const struct evd_member_change *state,
                               const struct evd_membership *membership) {
-    struct evd_own_project own = own_project_of(membership, state->project);
+    struct evd_own_project own = evd_own_project_of(membership, state->project);
     bool belongs = membership->roles.count > 0;
     if (state->own == NULL) {
         if (belongs) EVD_INSERT_RECORD(call, own_project, &own);

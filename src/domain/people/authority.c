@@ -35,3 +35,7 @@ bool evd_authority_has(const struct evd_membership *membership, enum evd_capabil
     }
     return false;
 }
+
+bool evd_authority_may_dump(const struct evd_membership *membership) {
+    return evd_authority_has(membership, EVD_CAN_ADMINISTER) && membership->archived;
+}

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { attach, audit, card, click, MARKUP, sees, visit } from '../browser.js';
+import { attach, audit, card, click, download, MARKUP, sees, visit } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
 story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns, and deletes it', async () => {
@@ -95,6 +95,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await click(page, 'Rename');
   await sees(page.getByRole('navigation'), 'Rest');
   await click(page, 'Archive');
+  assert.match(await download(page, page, 'Download a complete copy'), /^EVDDUMP\n/);
   await page.getByLabel('title to confirm').fill('Rest');
   await audit(page, 'leading-settings');
   await click(page, 'Delete the project');

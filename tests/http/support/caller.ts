@@ -102,8 +102,9 @@ export function ok<T>(result: { data?: T; error?: unknown }): T {
 
 /** The operator's request, at the control socket, without a token. */
 export function asOperator(daemon: Daemon, method: string, path: string, body?: unknown): Promise<Reply> {
-  const text = body === undefined ? '' : JSON.stringify(body);
-  const headers = { ...(method === 'GET' ? {} : { 'Idempotency-Key': newKey() }), ...(body === undefined ? {} : { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(text) }) };
+  const text = body instanceof Uint8Array ? body : JSON.stringify(body) ?? '';
+  const type = body instanceof Uint8Array ? 'application/octet-stream' : 'application/json';
+  const headers = { ...(method === 'GET' ? {} : { 'Idempotency-Key': newKey() }), ...(body === undefined ? {} : { 'Content-Type': type, 'Content-Length': Buffer.byteLength(text) }) };
   return new Promise((resolve, reject) => {
     const asked = request({ socketPath: daemon.control, method, path, headers, agent: false }, response => {
       let answered = '';

@@ -114,6 +114,10 @@ export class Daemon {
     this.admin = `http://127.0.0.1:${adminPort}`;
   }
 
+  get pid(): number {
+    return this.#run!.child.pid!;
+  }
+
   get store(): string {
     return this.#options['store']!;
   }

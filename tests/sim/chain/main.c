@@ -8,7 +8,15 @@
 
 #include <stdlib.h>
 
-enum { SEEDS = 6, MANY_SEEDS = 30, STEPS = 150, UPGRADE_STEP = 80, MOVE_STEP = 100, SETTLING_ROUNDS = 60 };
+enum {
+    SEEDS = 6,
+    MANY_SEEDS = 30,
+    STEPS = 150,
+    UPGRADE_STEP = 80,
+    MOVE_STEP = 100,
+    DUMP_STEP = 120,
+    SETTLING_ROUNDS = 60
+};
 
 static const struct action {
     const char *name;
@@ -164,6 +172,7 @@ static void run_seed(unsigned seed, unsigned succeeded[ACTIONS]) {
         if (chain.step == UPGRADE_STEP && chain.release != NULL) interrupt(&chain, "the upgrade", release_upgrade);
         if (chain.step == MOVE_STEP && evd_store_fixture_is_mongo() && chain.data[0] != '\0')
             interrupt(&chain, "the move", chain_move_to_mongodb);
+        if (chain.step == DUMP_STEP) interrupt(&chain, "dump and load", chain_dump_and_load);
         succeeded[take_step(&chain)]++;
     }
     complete_and_close(&chain);

@@ -36,4 +36,7 @@ long long chain_settings_version(struct chain *chain);
 void chain_begin_embedded(struct chain *chain);
 void chain_move_to_mongodb(struct chain *chain);
 
+/** Moves the review to a new embedded store, and from there to a new store of the kind under test. */
+void chain_dump_and_load(struct chain *chain);
+
 #endif

@@ -91,6 +91,7 @@ static const struct {
     {114, "fileChunk"},
     {115, "fileUsage"},
     {150, "projectDeletion"},
+    {191, "projectLoad"},
     {109, "deletedDefinition"},
     {100, "ownership"},
     {101, "externalWrite"},

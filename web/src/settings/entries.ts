@@ -22,6 +22,8 @@ type Request = {
 const ACTIONS: Record<string, string | null> = {
   CreateProject: 'Created the project',
   RenameProject: 'Renamed the project',
+  RequestProjectDump: 'Requested a complete copy',
+  LoadProject: 'Loaded the project from a complete copy',
   SetMember: 'Changed a member’s roles',
   CreateInvitation: 'Created an invitation',
   DeleteFile: 'Deleted a colleague’s file',

@@ -5,9 +5,10 @@ import { useNavigate } from '../ui/hooks';
 import { Card, Loaded, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { RenameForm } from '../ui/rename-form';
+import { DumpCard } from './dump-card';
 
 export function SettingsPage() {
-  const { api, archived, link, refresh } = useProject();
+  const { api, archived, refresh } = useProject();
   const navigate = useNavigate();
   const project = useRead(['project name'], () => api.get('', {}));
   const setArchived = (archive: boolean) => api.post('/enrolment', {}, { enrolled: !archive }).then(refresh);
@@ -45,11 +46,11 @@ export function SettingsPage() {
           )}
         </div>
       </Card>
+      <DumpCard title={project.value?.name ?? 'Review'} />
       <Card title="Deleting">
         <p class="muted">
-          This erases every study, vote, answer and PDF, and cannot be undone.{' '}
-          <a href={link('exports')}>Export the whole review</a> with its PDFs first. The export leaves out work on
-          removed studies.
+          This erases every study, vote, answer and PDF. Download a complete copy first: the exports cannot bring the
+          review back.
           {!archived && ' Only an archived project can be deleted.'}
         </p>
         {archived && (

@@ -1,0 +1,19 @@
+/* Reading and writing records as they are stored, with their versions and stamps, to dump and load a project. */
+#ifndef EVIDENCED_RUNTIME_COPY_H
+#define EVIDENCED_RUNTIME_COPY_H
+
+#include "evidenced/runtime/call.h"
+
+/** The stored bytes of a record that was read in the current scope. Borrowed from the attempt. */
+struct evd_image evd_reader_image(const struct evd_call *call, evd_collection in, evd_uuid id);
+
+/** Inserts a record that was found absent in this attempt. Borrows the image. Its references are left to `verify`. */
+void evd_writes_copy(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image);
+
+/**
+ * Empties the cache of definitions, because a project that was deleted and loaded again can publish other content
+ * under the same ids. Other daemons empty theirs when the call awaits earlier attempts.
+ */
+void evd_reader_forget_definitions(struct evd_call *call);
+
+#endif

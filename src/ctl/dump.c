@@ -1,0 +1,169 @@
+/* Dumping a project to a file, and loading one. */
+#include "evidenced/formats/dump.h"
+
+#include "ask.h"
+#include "file.h"
+#include "progress.h"
+#include "say.h"
+#include "target.h"
+#include "verify.h"
+
+#include <errno.h>
+#include <unistd.h>
+
+enum { SNAPSHOT_SILENCE_SECONDS = 1800 };
+
+static enum evd_ctl_exit download(struct evd_ctl *ctl, const struct evd_ctl_sink *sink) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_REQUEST_DUMP, NULL, NULL);
+    struct evd_ctl_progress progress;
+    struct evd_ctl_answer response;
+    const char *request = call.key = evd_ctl_key(ctl, NULL);
+    ctl->key = evd_uuid_nil(); /* a failed dump is simply made again, so messages offer no --key */
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    evd_ctl_answer_done(&response);
+    evd_ctl_progress_init(&progress, "Dumping", true);
+    call = evd_ctl_call_of(ctl, EVD_CTL_PATH_DUMP, NULL, NULL);
+    call.path = evd_text_print(&ctl->arena, "%s?request=%s", call.path, request).bytes;
+    call.sink = sink;
+    call.progress = &progress;
+    call.silence_s = SNAPSHOT_SILENCE_SECONDS;
+    status = evd_ctl_ask(ctl, &call, &response);
+    if (status == EVD_CTL_DONE) evd_ctl_answer_done(&response);
+    if (status == EVD_CTL_FAILED) evd_ctl_add(ctl, "A damaged PDF also stops a dump. `evidencectl verify` names it.");
+    return status;
+}
+
+static enum evd_ctl_exit dump(struct evd_ctl *ctl) {
+    struct evd_ctl_output output;
+    enum evd_ctl_exit status = evd_ctl_output_open(ctl, evd_ctl_value(ctl, EVD_CTL_OPTION_OUTPUT), &output);
+    return status == EVD_CTL_DONE ? evd_ctl_output_close(&output, download(ctl, &output.sink)) : status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_project_dump = {
+    .name = "project dump",
+    .operands = "",
+    .takes = EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT),
+    .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT),
+    .summary = "Write every record and file of a project to one file.",
+    .details = "The file holds blinded and private work, so an administrator must archive the project first. The "
+               "operator need not. The audit log shows each dump.",
+    .example = "evidencectl project dump -o review.evdump",
+    .run = dump,
+};
+
+struct reader {
+    const char *path;
+    int file;
+    size_t size_bytes, offset_bytes; /* of the file, and of its next block */
+    struct evd_arena arena;          /* of one block */
+    struct evd_text bytes;
+    struct evd_dump_block block;
+    char project[EVD_UUID_TEXT_BYTES + 1];
+    json_int_t loaded_blocks; /* by the daemon's count, which an earlier run may have raised */
+    int error;                /* errno of a failed read */
+};
+
+static void reader_close(void *self) {
+    struct reader *reader = self;
+    evd_arena_done(&reader->arena);
+    if (reader->file >= 0) (void)close(reader->file);
+}
+
+static struct evd_text peek(struct reader *reader, size_t size_bytes) {
+    char *bytes = evd_arena_alloc(&reader->arena, size_bytes);
+    ssize_t got = pread(reader->file, bytes, size_bytes, (off_t)reader->offset_bytes);
+    if (got < 0) reader->error = errno;
+    return (struct evd_text){bytes, got < 0 ? 0 : (size_t)got};
+}
+
+static enum evd_dump_fault read_block(struct reader *reader) {
+    const struct evd_dump_position expected = reader->block.next, *found = &reader->block.position;
+    bool is_first = reader->offset_bytes == 0;
+    size_t size_bytes = 0;
+    evd_arena_reset(&reader->arena);
+    enum evd_dump_fault fault = evd_dump_block_size(peek(reader, EVD_DUMP_HEADER_BYTES), &size_bytes);
+    if (fault != EVD_DUMP_SOUND) return is_first || fault == EVD_DUMP_TRUNCATED ? fault : EVD_DUMP_DAMAGED;
+    reader->bytes = peek(reader, size_bytes);
+    fault = evd_dump_block_read(reader->bytes, &reader->arena, &reader->block);
+    if (fault != EVD_DUMP_SOUND) return fault;
+    if (is_first ? found->number != 0 : !evd_dump_position_equal(found, &expected)) return EVD_DUMP_DAMAGED;
+    reader->offset_bytes += size_bytes;
+    return reader->block.is_last && reader->offset_bytes < reader->size_bytes ? EVD_DUMP_DAMAGED : EVD_DUMP_SOUND;
+}
+
+static enum evd_ctl_exit send_block(struct evd_ctl *ctl, struct reader *reader, struct evd_ctl_call call) {
+    struct evd_ctl_answer response;
+    if (reader->block.position.number < reader->loaded_blocks) return EVD_CTL_DONE;
+    call.body = reader->bytes;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    reader->loaded_blocks = json_integer_value(json_object_get(response.json, "blocks"));
+    if (reader->block.is_last && !evd_ctl_print_json(ctl, &response)) evd_ctl_print_line(reader->project);
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+/* Checks every block, and sends it unless `call` is NULL. */
+static enum evd_ctl_exit read_all(struct evd_ctl *ctl, struct reader *reader, const struct evd_ctl_call *call) {
+    struct evd_ctl_progress progress;
+    enum evd_ctl_exit status = EVD_CTL_DONE;
+    evd_ctl_progress_init(&progress, call == NULL ? "Checking" : "Loading", true);
+    reader->offset_bytes = 0;
+    do {
+        evd_ctl_progress_bytes(&progress, reader->offset_bytes, reader->size_bytes);
+        enum evd_dump_fault fault = read_block(reader);
+        if (fault != EVD_DUMP_SOUND || reader->block.is_last) evd_ctl_progress_clear(&progress);
+        if (fault != EVD_DUMP_SOUND)
+            return EVD_CTL_FAIL(ctl, "%s, at byte %zu: %s", reader->path, reader->offset_bytes,
+                                reader->error != 0 ? strerrordesc_np(reader->error) : evd_dump_fault_sentence(fault));
+        if (call != NULL) status = send_block(ctl, reader, *call);
+    } while (status == EVD_CTL_DONE && !reader->block.is_last);
+    return status;
+}
+
+static enum evd_ctl_exit send_all(struct evd_ctl *ctl, struct reader *reader) {
+    evd_uuid_format(reader->block.position.project, reader->project);
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_PROJECT, reader->project, NULL);
+    call.content_type = "application/octet-stream";
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS))
+        call.path = evd_text_print(&ctl->arena, "%s?keepMembers=true", call.path).bytes;
+    enum evd_ctl_exit status = read_all(ctl, reader, &call);
+    if (status != EVD_CTL_DONE && reader->loaded_blocks > 0)
+        evd_ctl_add(ctl,
+                    "Repeat this command to continue. An unfinished load is invisible, and is erased after an hour.");
+    if (status == EVD_CTL_REFUSED) evd_ctl_add(ctl, "project: %s", reader->project);
+    return status;
+}
+
+static enum evd_ctl_exit load(struct evd_ctl *ctl) {
+    if (!evd_ctl_target_is_control(ctl))
+        return evd_ctl_misuse(ctl, "Only the operator loads a project. Use --control on the server.");
+    struct reader *reader = EVD_NEW(&ctl->arena, struct reader);
+    *reader = (struct reader){.path = ctl->operands[0], .file = -1};
+    evd_arena_init(&reader->arena, EVD_DUMP_ARENA_BYTES);
+    reader->arena.escape = ctl->arena.escape;
+    evd_arena_defer(&ctl->arena, reader_close, reader);
+    enum evd_ctl_exit status = evd_ctl_file_open(ctl, reader->path, &reader->file, &reader->size_bytes);
+    if (status == EVD_CTL_DONE) status = read_all(ctl, reader, NULL);
+    if (status == EVD_CTL_DONE) status = send_all(ctl, reader);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS))
+        evd_ctl_complain(ctl,
+                         "Nobody has access yet. Grant it with: evidencectl member set --project %s INVESTIGATOR admin",
+                         reader->project);
+    return evd_ctl_verify_loaded(ctl, reader->project);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_project_load = {
+    .name = "project load",
+    .operands = "FILE",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(KEEP_MEMBERS),
+    .summary = "Create a project from its dump, and verify it.",
+    .details = "For the operator. The project appears whole or not at all. Prints its id, then the output of `verify`.",
+    .example = "evidencectl project load review.evdump --keep-members",
+    .run = load,
+};

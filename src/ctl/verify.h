@@ -1,0 +1,9 @@
+#ifndef EVIDENCED_SRC_CTL_VERIFY_H
+#define EVIDENCED_SRC_CTL_VERIFY_H
+
+#include "context.h"
+
+/** Runs `verify` on a project that was just loaded. Timers that expired while it was a dump are no failure. */
+enum evd_ctl_exit evd_ctl_verify_loaded(struct evd_ctl *ctl, const char *project);
+
+#endif

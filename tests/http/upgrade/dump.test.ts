@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { archive } from '../support/archive.js';
+import { Chain } from '../support/chain.js';
+import { deleteProject, dump, load } from '../support/dump.js';
+import { assertHolds, pdf, upload } from '../support/full_texts.js';
+import { body } from '../support/screening.js';
+import { testUpgrade, upgrade } from '../support/upgrade.js';
+
+testUpgrade('a project is dumped and loaded, and its review.zip keeps its files in format 2', { from: ['0.3.0'] }, async ({ daemon }) => {
+  const chain = await Chain.ready(daemon, 2), { review } = chain, study = review.studies[0]!, report = pdf(400_000);
+  await body(upload(review, review.admin, study, report, 'name=M%C3%BCller.pdf'));
+  await chain.include(study);
+  await chain.extract(chain.ada, study, 'complete');
+  const flags = ['--files', '--format-version', '2', '--as-of', (await archive(review)).manifest.cut.asOf];
+  const { manifest } = await archive(review, ...flags);
+  await upgrade(daemon);
+  const file = dump(review);
+  deleteProject(review);
+  load(daemon, file, 0, '--keep-members');
+  assert.deepEqual((await archive(review, ...flags)).manifest, manifest);
+  await assertHolds(review, study, report);
+  await chain.extract(chain.ben, study, 'complete');
+});

@@ -1,0 +1,20 @@
+/* Dumping and loading a project, as the operator. */
+#ifndef EVIDENCED_TESTS_SUPPORT_DUMPING_H
+#define EVIDENCED_TESTS_SUPPORT_DUMPING_H
+
+#include "house.h"
+
+/** Requests a dump, and returns the call that downloads it, for asked_piece. */
+struct asked *dumping_begin(struct house *house, evd_uuid project);
+
+/** A whole dump, for streamed_done. */
+struct streamed dumping_dump(struct house *house, evd_uuid project);
+
+/** Cuts the first block off the bytes of a dump. */
+struct evd_text dumping_next_block(struct evd_text *rest);
+
+/** Members keep their roles. */
+enum evd_outcome_code dumping_load_block(struct house *house, evd_uuid project, struct evd_text block);
+void dumping_load(struct house *house, evd_uuid project, const struct streamed *dump);
+
+#endif
