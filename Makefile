@@ -117,6 +117,12 @@ $(O)/%.o: %.c $(O)/flags.stamp
 	@echo '  CC $(PROFILE) $<'
 	@$(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
+# The daemon serves analysis.R from its own binary.
+$(O)/gen/analysis_script.inc: src/export/analysis.R
+	@mkdir -p $(@D)
+	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
+$(O)/src/export/results_script.o $(patsubst %,$(LINT)/%/src/export/results_script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
+
 # Optimising a test case takes longer than running it. The two warnings give false alarms without optimisation.
 $(TESTS:=.o) $(PROGRAM_TESTS:=.o): private CFLAGS += -O0 -U_FORTIFY_SOURCE -Wno-clobbered -Wno-format-nonliteral
 

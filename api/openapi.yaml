@@ -29453,7 +29453,7 @@ paths:
       summary: Export the effect table
       description: |-
         One row for each comparison, outcome and time in current gold, with the column names of metafor. `left-out.csv` names
-        what is missing, ambiguous or impossible. `NotFound` if no question `measures` events or a mean.
+        what is missing, ambiguous or impossible. `NotFound` if no question `measures` a result.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -29669,7 +29669,7 @@ paths:
         - Exports
       summary: Export risk-of-bias judgements
       description: |-
-        Current gold as robvis reads it: `Study`, a column for each domain, and `Overall` if the form has it. `NotFound` if no
+        Current gold: `Study`, a column for each domain, and `Overall` if the form has it. `NotFound` if no
         question `measures` a judgement.
 
         Needs the role `admin` or `reconciler`.
@@ -29958,6 +29958,215 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportBiasSummary
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/risk-of-bias-robvis.csv:
+    get:
+      operationId: exportBiasRobvis
+      tags:
+        - Exports
+      summary: Export risk-of-bias judgements for robvis 0.3.0
+      description: |-
+        The rows of `risk-of-bias.csv`, always ending in `Overall` and a `Weight` of 1. "No information", and the overall
+        judgement of a form without one, are `NA`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "Study,Randomisation,Missing outcome data,Overall,Weight\r
+
+                Aronson 1948,Low,NA,Some concerns,1"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportBiasRobvis
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/exports/analysis.R:
+    get:
+      operationId: exportAnalysisScript
+      tags:
+        - Exports
+      summary: Get an R script for the effect table
+      description: |-
+        Reads `effects.csv` and draws a forest plot for each outcome and time with metafor. It holds none of the project's
+        data, and may change between releases. `NotFound` if the form has no effect table.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/plain:
+              schema:
+                type: string
+              example: library(metafor)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisScript
       x-capability: export
       x-outcomes:
         - RetryableConflict

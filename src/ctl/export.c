@@ -194,6 +194,10 @@ ANALYSIS_VERB(left_out, "left-out", LEFT_OUT, stream_csv, EXPORTING, "List what 
 ANALYSIS_VERB(bias_table, "bias", BIAS_TABLE, stream_csv, EXPORTING, "Export risk-of-bias judgements, for robvis.");
 ANALYSIS_VERB(traffic_light, "bias-lights", TRAFFIC_LIGHT, stream_figure, DRAWING,
               "Draw the risk-of-bias traffic lights as SVG.");
+ANALYSIS_VERB(bias_robvis, "bias-robvis", BIAS_ROBVIS, stream_csv, EXPORTING,
+              "Export the judgements for robvis 0.3.0.");
+ANALYSIS_VERB(analysis_script, "script", ANALYSIS_SCRIPT, stream_figure, DRAWING,
+              "Export analysis.R, which draws forest plots.");
 ANALYSIS_VERB(bias_summary, "bias-summary", BIAS_SUMMARY, stream_figure, DRAWING,
               "Draw the risk-of-bias summary as SVG.");
 

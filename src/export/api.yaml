@@ -137,7 +137,7 @@ operations:
     summary: Export the effect table
     description: |
       One row for each comparison, outcome and time in current gold, with the column names of metafor. `left-out.csv` names
-      what is missing, ambiguous or impossible. `NotFound` if no question `measures` events or a mean.
+      what is missing, ambiguous or impossible. `NotFound` if no question `measures` a result.
     response: "study,outcome,treatment,control,ai,n1i,ci,n2i\r\nAronson 1948,Tuberculosis,BCG,Unvaccinated,4,123,11,139\r\n"
   ExportLeftOut:
     tag: Exports
@@ -149,7 +149,7 @@ operations:
     tag: Exports
     summary: Export risk-of-bias judgements
     description: |
-      Current gold as robvis reads it: `Study`, a column for each domain, and `Overall` if the form has it. `NotFound` if no
+      Current gold: `Study`, a column for each domain, and `Overall` if the form has it. `NotFound` if no
       question `measures` a judgement.
     response: "Study,Randomisation,Missing outcome data,Overall\r\nAronson 1948,Low,Some concerns,Some concerns\r\n"
   ExportTrafficLight:
@@ -158,6 +158,20 @@ operations:
     description: |
       The rows of `risk-of-bias.csv` as an SVG figure that also reads in greyscale. The limit is 50,000 judgements.
     response: "<svg xmlns=\"http://www.w3.org/2000/svg\"></svg>"
+  ExportBiasRobvis:
+    tag: Exports
+    summary: Export risk-of-bias judgements for robvis 0.3.0
+    description: |
+      The rows of `risk-of-bias.csv`, always ending in `Overall` and a `Weight` of 1. "No information", and the overall
+      judgement of a form without one, are `NA`.
+    response: "Study,Randomisation,Missing outcome data,Overall,Weight\r\nAronson 1948,Low,NA,Some concerns,1\r\n"
+  ExportAnalysisScript:
+    tag: Exports
+    summary: Get an R script for the effect table
+    description: |
+      Reads `effects.csv` and draws a forest plot for each outcome and time with metafor. It holds none of the project's
+      data, and may change between releases. `NotFound` if the form has no effect table.
+    response: "library(metafor)\n"
   ExportBiasSummary:
     tag: Exports
     summary: Draw the risk-of-bias summary

@@ -1,11 +1,15 @@
 #include "export/results.h"
 
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/studies/link.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/merge.h"
 
 #include <assert.h>
 
-enum { IN_FORM = 1, HAS_GOLD = 2, EXPORTED = IN_FORM | HAS_GOLD, LINKED = 4 }; /* tags */
+/* A study's tag is 0 if the form has nothing to say of it, this, or the reason why it is left out. */
+enum { EXPORTED = UINT8_MAX };
 enum { MOST_FIGURE_JUDGEMENTS = 50000 };
 
 static const struct evd_result_format *format_of(const struct evd_export_stream *stream) {
@@ -27,6 +31,30 @@ static evd_uuid *read_snapshot_ids(struct evd_call *call, evd_uuid form, const e
     return ids;
 }
 
+static bool is_in_form(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid form,
+                       const struct evd_study *study) {
+    struct evd_position_facts facts = evd_position_facts_if_listed_at(call, workflow, study, call->cut.stamp);
+    return evd_position_counts(evd_position_for_form(workflow, form, &facts, evd_call_arena(call)));
+}
+
+static uint8_t tag_of(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid form,
+                      const struct evd_label_candidate *candidate, bool has_gold) {
+    const struct evd_study *study = candidate->study;
+    enum evd_position position = evd_position_for_form(workflow, form, &candidate->facts, evd_call_arena(call));
+    if (evd_position_counts(position)) return has_gold ? EXPORTED : (uint8_t)EVD_OMITTED_NO_GOLD;
+    if (candidate->facts.is_gone) {
+        /* A merged record lives on in its primary. */
+        bool is_removed = evd_study_exists(study) && evd_study_is_removed_at(call, study, call->cut.stamp);
+        return is_removed && (has_gold || is_in_form(call, workflow, form, study)) ? EVD_OMITTED_REMOVED : 0;
+    }
+    if (position != EVD_POSITION_LINKED) return has_gold ? EVD_OMITTED_NOT_INCLUDED : 0;
+    const struct evd_study *main_report;
+    EVD_WANT(call, STUDY, evd_link_main_at(study, call->cut.stamp), &main_report);
+    evd_reader_fetch(call);
+    if (main_report == NULL || !is_in_form(call, workflow, form, main_report)) return EVD_OMITTED_MAIN_NOT_INCLUDED;
+    return has_gold ? EVD_OMITTED_LINKED : 0;
+}
+
 static void read_labels(struct evd_call *call, evd_uuid form, const struct evd_results *results,
                         struct evd_results_page *page) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -37,9 +65,7 @@ static void read_labels(struct evd_call *call, evd_uuid form, const struct evd_r
     const evd_uuid *snapshots = read_snapshot_ids(call, form, studies, page->labels.count);
     for (size_t i = 0; i < page->labels.count; i++) {
         struct evd_label_candidate *each = &page->labels.items[i];
-        enum evd_position position = evd_position_for_form(page->labels.workflow, form, &each->facts, arena);
-        if (evd_position_counts(position)) each->tag |= IN_FORM;
-        if (!evd_uuid_is_nil(snapshots[i])) each->tag |= position == EVD_POSITION_LINKED ? LINKED : HAS_GOLD;
+        each->tag = tag_of(call, page->labels.workflow, form, each, !evd_uuid_is_nil(snapshots[i]));
     }
 }
 
@@ -97,7 +123,8 @@ struct evd_outcome evd_results_refuse(struct evd_call *call, struct evd_export_s
     const struct evd_results_page *page = sessions->results;
     if (page->definition == NULL) return not_found("The form had not been published at the time of this export.");
     if (format->needs_effects && !page->effect_form.has_results)
-        return not_found("No question of this form measures events or a mean. Set what its questions measure, and "
+        return not_found("No question of this form measures events or a mean, or another result. Set what its "
+                         "questions measure, and "
                          "publish it again.");
     if (format->needs_judgements && page->bias_form.count == 0)
         return not_found("No question of this form is a risk-of-bias judgement. Set what its questions measure, and "
@@ -131,8 +158,7 @@ static void write_studies(const struct evd_export_stream *stream, struct evd_exp
     for (struct evd_results *results = page->results; results->next < page->end; results->next++) {
         struct evd_result_study study = {.labelled = &results->labels.items[results->next]};
         if (study.labelled->tag == 0) continue;
-        study.reason = study.labelled->tag == IN_FORM ? EVD_OMITTED_NO_GOLD : EVD_OMITTED_NOT_INCLUDED;
-        if (study.labelled->tag == LINKED) study.reason = EVD_OMITTED_LINKED;
+        if (study.labelled->tag != EXPORTED) study.reason = (enum evd_omission_reason)study.labelled->tag;
         if (study.labelled->tag == EXPORTED) {
             if (sessions->written == sessions->count) return; /* the page had too many answers to read this one */
             const struct evd_export_entry *entry = &sessions->entries[sessions->written++];
@@ -140,8 +166,10 @@ static void write_studies(const struct evd_export_stream *stream, struct evd_exp
             study.reason = reason_of(entry, stream->part.gold->left_out);
             study.entry = entry->left_out ? NULL : entry;
         }
-        if (study.entry != NULL)
+        if (study.entry != NULL) {
             study.elements = evd_elements_of(&stream->part.sessions->dataset, &study.entry->answers, page->arena);
+            study.elements.form_seq = study.entry->gold->form_version;
+        }
         format_of(stream)->study(page, &study);
         if (page->is_full) return;
         page->row = page->rows_written = 0;
@@ -158,6 +186,7 @@ bool evd_results_write(struct evd_call *call, struct evd_export_stream *stream, 
         if (!is_complete) return true;
         part->results = EVD_NEW(&stream->part_arena, struct evd_results);
         part->results->labels.is_complete = format->study == NULL;
+        part->results->labels.keeps_gone = true;
         return true;
     }
     if (!part->results->labels.is_complete) {

@@ -72,6 +72,7 @@ bool evd_results_write(struct evd_call *call, struct evd_export_stream *stream, 
         .read = evd_results_read, .refuse = evd_results_refuse, .write = evd_results_write, .results = &name##_format}
 
 extern const struct evd_export_source evd_source_results, evd_source_codebook, evd_source_effects, evd_source_left_out,
-    evd_source_bias_table, evd_source_traffic_light, evd_source_bias_summary;
+    evd_source_analysis_script, evd_source_bias_table, evd_source_bias_robvis, evd_source_traffic_light,
+    evd_source_bias_summary;
 
 #endif

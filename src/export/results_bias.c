@@ -40,6 +40,32 @@ static void table_rows(struct evd_results_page *page, const struct evd_result_st
 
 EVD_RESULT_SOURCE(bias_table, .needs_judgements = true, .header = table_header, .study = table_rows);
 
+/*
+ * robvis 0.3.0 reads by position, and takes the last two columns for the overall judgement and a weight. It has no
+ * "No information", and one such cell also blanks other judgements, which R's NA does not.
+ */
+static void robvis_header(struct evd_results_page *page) {
+    table_header(page);
+    evd_sheet_header(&page->writer, page->bias_form.has_overall ? "Weight" : "Overall,Weight");
+}
+
+static void robvis_rows(struct evd_results_page *page, const struct evd_result_study *study) {
+    const struct evd_bias_form *form = &page->bias_form;
+    struct evd_bias_row *rows = NULL;
+    for (size_t i = 0, count = rows_of(page, study, &rows); i < count; i++) {
+        if (!evd_results_next_row(page)) continue;
+        evd_sheet_text(&page->writer, rows[i].name);
+        for (size_t at = 0; at < form->count + !form->has_overall; at++) {
+            bool is_known = at < form->count && rows[i].judgements[at] != EVD_JUDGEMENT_NO_INFORMATION;
+            evd_sheet_text(&page->writer, evd_text_from(is_known ? evd_judgement_name(rows[i].judgements[at]) : "NA"));
+        }
+        evd_sheet_integer(&page->writer, 1);
+        evd_sheet_end_row(&page->writer);
+    }
+}
+
+EVD_RESULT_SOURCE(bias_robvis, .needs_judgements = true, .header = robvis_header, .study = robvis_rows);
+
 /* A figure starts with its size, so its rows are gathered first. */
 static void gather_rows(struct evd_results_page *page, const struct evd_result_study *study) {
     struct evd_results *results = page->results;

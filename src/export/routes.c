@@ -46,6 +46,9 @@ EXPORT(bias_table, "ExportBiasTable", FORM("risk-of-bias.csv"), bias_table, CSV(
 EXPORT(traffic_light, "ExportTrafficLight", FORM("risk-of-bias-traffic-light.svg"), traffic_light,
        SVG(&evd_parameter_as_of));
 EXPORT(bias_summary, "ExportBiasSummary", FORM("risk-of-bias-summary.svg"), bias_summary, SVG(&evd_parameter_as_of));
+EXPORT(bias_robvis, "ExportBiasRobvis", FORM("risk-of-bias-robvis.csv"), bias_robvis, CSV(&evd_parameter_as_of));
+EXPORT(analysis_script, "ExportAnalysisScript", FORM("analysis.R"), analysis_script,
+       .content_type = "text/plain; charset=utf-8", .query = EVD_QUERY(&evd_parameter_as_of));
 EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(&evd_parameter_as_of));
 EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(&evd_parameter_as_of));
 EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris, .content_type = RIS_TYPE,

@@ -133,6 +133,11 @@ struct evd_position_facts evd_position_facts_at(struct evd_call *call, const str
                                                 const struct evd_study *study, evd_stamp stamp) {
     if (!evd_study_exists(study) || !evd_study_is_listed_at(call, study, stamp))
         return (struct evd_position_facts){.is_gone = true};
+    return evd_position_facts_if_listed_at(call, workflow, study, stamp);
+}
+
+struct evd_position_facts evd_position_facts_if_listed_at(struct evd_call *call, const struct evd_workflow *workflow,
+                                                          const struct evd_study *study, evd_stamp stamp) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     struct evd_position_facts facts = {.is_not_retrieved = is_not_retrieved_at(call, study, stamp),
                                        .is_linked = !evd_uuid_is_nil(evd_link_main_at(study, stamp)),

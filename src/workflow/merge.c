@@ -46,6 +46,11 @@ bool evd_study_is_listed_at(struct evd_call *call, const struct evd_study *study
     return state_at(call, study, stamp).removed == NULL;
 }
 
+bool evd_study_is_removed_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+    const struct evd_study_removal *removal = state_at(call, study, stamp).removed;
+    return removal != NULL && evd_uuid_is_nil(removal->merged_into);
+}
+
 const struct evd_study *evd_session_owner_at(struct evd_call *call, const struct evd_study *study, evd_uuid form,
                                              evd_uuid author, evd_stamp stamp) {
     const struct evd_study *owner = study;

@@ -1,25 +1,18 @@
 // Published data sets go through the console's templates, two reviewers and reconciliation into the real metafor.
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { TEMPLATES } from '../../web/src/templates/index.js';
-import { parseRecords } from '../http/support/csv.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve, reconcile, start, taskPath } from '../http/support/gold.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../http/support/released-templates.js';
 import { cells, complete, exported, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { verified } from '../http/support/upgrade.js';
-
-const skip = spawnSync('Rscript', ['-e', 'library(metafor)']).status !== 0 && 'needs R and metafor: sh deploy/bootstrap check-full';
-const R = (code: string, input = '') => execFileSync('Rscript', ['-e', `suppressMessages(library(metafor)); ${code}`], { input, encoding: 'utf8' });
-const dataSet = (name: string) => parseRecords(R(`write.csv(metadat::${name}, row.names = FALSE)`));
-/** `k estimate lower upper` of the model, where `d` is the exported file as it is. */
-const pooled = (model: string, csv: string) =>
-  R(`d <- read.csv("stdin"); m <- ${model}; cat(m$k, sprintf("%.4f", c(m$b, m$ci.lb, m$ci.ub)))`, csv);
+import { dataSet, pooled, R, skip } from './r.js';
 
 type Row = Record<string, string>;
 type Study = { authors: string; year?: number; tree: (misread: (value: number) => number) => Tree };

@@ -328,6 +328,8 @@ static void analyse(void) {
     view(&evd_command_export_bias_table, ids, house.admin);
     view(&evd_command_export_traffic_light, ids, house.admin);
     view(&evd_command_export_bias_summary, ids, house.admin);
+    view(&evd_command_export_bias_robvis, ids, house.admin);
+    view(&evd_command_export_analysis_script, ids, house.admin);
 }
 
 static void delete (void) {

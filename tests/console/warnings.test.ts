@@ -35,6 +35,14 @@ test('impossible numbers are reported at their question', () => {
   }
 });
 
+test('an overall judgement that is milder than a domain of the same result gets a warning', () => {
+  const asked: any = TEMPLATES.flatMap(({ definition }) => definition.questions);
+  const judged = (id: string, value: string, element = 'a') => ({ question: `rob.${id}`, value, path: [{ question: 'rob.result', element }] });
+  const warned = (overall: string) => numberWarnings(asked,
+    [judged('missing', 'someConcerns'), judged('missing', 'high', 'b'), judged('overall', overall)]).map(({ message }) => message);
+  assert.deepEqual(['low', 'someConcerns', 'high'].map(warned), [['This is milder than “Some concerns” for “Missing outcome data”.'], [], []]);
+});
+
 test('templates can be combined, because no two have a question id in common', () => {
   const ids = TEMPLATES.flatMap(({ definition }) => definition.questions.map(({ id }) => id));
   assert.equal(new Set(ids).size, ids.length);

@@ -122,7 +122,7 @@ const rights: [Role[], string[]][] = [
     'listDraftCopies', 'getDraftCopy', 'adoptDraftCopy', 'discardDraftCopy',
   ]],
   [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
-  [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportTrafficLight', 'exportBiasSummary']],
+  [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportBiasRobvis', 'exportAnalysisScript', 'exportTrafficLight', 'exportBiasSummary']],
   [['admin', 'reconciler'], ['exportIncludedCsv', 'exportIncludedXlsx', 'exportIncludedRis', 'exportExcludedCsv', 'exportExcludedXlsx', 'exportMethods', 'exportCharacteristicsCsv', 'exportCharacteristicsXlsx']],
   [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportQuotes', 'exportExclusionQuotes']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],

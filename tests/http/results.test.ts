@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Schemas } from './support/caller.js';
+import { Chain } from './support/chain.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { Extraction } from './support/extraction.js';
@@ -11,6 +12,7 @@ import { approve, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { merge, split } from './support/merging.js';
 import { posted, republish } from './support/publishing.js';
+import { CONTINUOUS, DICHOTOMOUS } from './support/released-templates.js';
 import { cells, complete, exported, questions, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -20,7 +22,7 @@ let daemon: Daemon;
 before(async () => { daemon = await Daemon.start(); });
 after(() => daemon.done());
 
-const files = ['results.csv', 'results-codebook.csv', 'effects.csv', 'left-out.csv', 'risk-of-bias.csv', 'risk-of-bias-traffic-light.svg', 'risk-of-bias-summary.svg'];
+const files = ['results.csv', 'results-codebook.csv', 'effects.csv', 'left-out.csv', 'risk-of-bias.csv', 'risk-of-bias-traffic-light.svg', 'risk-of-bias-summary.svg', 'risk-of-bias-robvis.csv', 'analysis.R'];
 const trial = (treatment: Tree = {}, control: Tree = {}): Tree => ({
   blinding: 'a', overall: 'b',
   arm: { instances: [{ arm: 'Aspirin', control: false, n: 16, deaths: 1, ...treatment }, { arm: 'Placebo', control: true, n: 25, deaths: 2, ...control }] },
@@ -83,7 +85,7 @@ test('measures added to a form in use give every table and figure, with text kep
   assert.match(await exported(review, 'risk-of-bias-traffic-light.svg'), />=cmd\|&lt;i&gt; 1999<.*<title>Low<.*<title>High<.*>Zorn 2001<.*D1: Blinding &lt;b&gt; &amp; co/s);
   assert.match(await exported(review, 'risk-of-bias-summary.svg'), /<title>Low: 2<.*<title>High: 2<.*studies, unweighted \(n = 2\)/s);
 
-  for (const [at, verb] of ['results', 'codebook', 'effects', 'left-out', 'bias', 'bias-lights', 'bias-summary'].entries())
+  for (const [at, verb] of ['results', 'codebook', 'effects', 'left-out', 'bias', 'bias-lights', 'bias-summary', 'bias-robvis', 'script'].entries())
     assert.equal(asAdmin(review, verb), await exported(review, files[at]!));
   const workbook = `${dataOf(daemon)}.xlsx`;
   await exported(review, 'results.xlsx');
@@ -109,7 +111,7 @@ test('a study that is merged, split, removed, queried or retracted is named, and
   const gold = (study: string) => body(review.admin.get(`${taskPath(review, study)}/gold`));
   await body(review.admin.post(`${taskPath(review, ankle)}/queries`, { revision: (await gold(ankle)).answers[0].revision, message: 'Sure?' }));
   await body(review.admin.post(`${taskPath(review, wrist)}/gold/retract`, { baseGold: (await gold(wrist)).goldId, reason: 'Wrong paper' }));
-  assert.deepEqual([await effects(), await leftOut(review)], [['Lee 2020|0'], ['Ankle 2020||queried', 'Wrist 2020a||retracted', 'Wrist 2020b||noGold']]);
+  assert.deepEqual([await effects(), await leftOut(review)], [['Lee 2020|0'], ['Ankle 2020||queried', 'Lee 2020b||removed', 'Wrist 2020a||retracted', 'Wrist 2020b||noGold']]);
   assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study'), ['Lee 2020']);
   assert.deepEqual([...new Set(cells(await exported(review, 'results.csv'), 'study', 'gold_state'))], ['Ankle 2020|queried', 'Lee 2020|current']);
   const methods = async () => (await review.admin.get(`${review.path}/exports/methods.txt`)).text;
@@ -129,6 +131,54 @@ test('an outcome or time has one spelling in the effect table, so that selecting
   ], [...questions.slice(2), ...(['outcome', 'time'] as const).map(id => ({ id, label: id, kind: 'text', unit: 'arm', measures: id }) as const)]);
   assert.deepEqual(cells(await exported(review, 'effects.csv'), 'study', 'outcome', 'time', 'treatment'),
     ['Ábel n.d.|Death|4|High', 'Ábel n.d.|Death|4|Low', 'Baker n.d.|Death|40|Drug']);
+});
+
+test('gold keeps its meaning when a measured question is replaced, or is left out', async () => {
+  const asked: typeof questions = [...DICHOTOMOUS.definition.questions, { id: 'size', label: 'Size', kind: 'integer', unit: 'arm', measures: 'participants' }];
+  const arm = (name: string, timePoint: string): Tree =>
+    ({ arm: name, control: name === 'Placebo', size: 80, outcome: { instances: [{ outcome: 'Death', timePoint, events: 3, analysed: 50 }] } });
+  const studies = ['week 4', 'week 52'].map((time, at): [Schemas['StudyRow'], Tree] =>
+    [{ customId: `${at}` }, { arm: { instances: [arm('Drug', 'week 4'), arm('Placebo', time)] } }]);
+  const state = async (review: Review) => [cells(await exported(review, 'effects.csv'), 'time', 'ai', 'n1i'), await leftOut(review)];
+  const replacing = (...ids: string[]) => asked.map(question => ids.includes(question.id) ? { ...question, id: `${question.id}2` } : question);
+  const unmeasured = asked.map(question => ({ ...question, measures: undefined })), unclear = [[], ['0 n.d.||formChanged', '1 n.d.||formChanged']];
+  const review = await extracted(studies, asked);
+  await republish(review, [...replacing('analysed'), unmeasured.find(({ id }) => id === 'analysed')!]);
+  assert.deepEqual(await state(review), unclear);
+  const replaced = await extracted(studies, asked);
+  await republish(replaced, replacing('analysed', 'timePoint', 'events'));
+  assert.deepEqual(await state(replaced), [['week 4|3|50'], ['1 n.d.|Drug|noControlResult', '1 n.d.|Placebo|notCompared']]);
+  const neverMeasured = await extracted(studies, unmeasured);
+  await republish(neverMeasured, replacing('analysed'));
+  assert.deepEqual(await state(neverMeasured), unclear);
+});
+
+test('each list of arms in a form has its own control', async () => {
+  const arms = (answers: (name: string, isControl: boolean) => Tree) => ({ instances: [answers('Drug', false), answers('Placebo', true)] });
+  const review = await extracted([[{ title: 'Both' }, {
+    arm: arms((arm, control) => ({ arm, control, outcome: { instances: [{ outcome: 'Death', events: 1, analysed: 9 }] } })),
+    group: arms((group, groupIsControl) => ({ group, groupIsControl, measure: { instances: [{ measure: 'Pain', mean: '1', spread: 'sd', sd: '2', measured: 9 }] } })),
+  }]], [DICHOTOMOUS, CONTINUOUS].flatMap(({ definition }) => definition.questions));
+  assert.deepEqual([cells(await exported(review, 'effects.csv'), 'outcome', 'control'), await leftOut(review)], [['Death|Placebo', 'Pain|Placebo'], []]);
+});
+
+test('the table for robvis 0.3.0 ends in Overall and Weight, and has NA for what it cannot draw', async () => {
+  const options = [{ id: 'low', label: 'Low' }, { id: 'none', label: 'No information' }];
+  const review = await extracted([[{ customId: 'A' }, { D1: 'low', D2: 'none' }]],
+    ['D1', 'D2'].map(id => ({ id, label: id, kind: 'choice', options, measures: 'biasDomain' })));
+  assert.equal(await exported(review, 'risk-of-bias-robvis.csv'), 'Study,D1,D2,Overall,Weight\r\nA n.d.,Low,NA,NA,1\r\n');
+});
+
+test('an included study is named if it is removed, or if its main report is not retrieved', async () => {
+  const chain = await Chain.ready(daemon, 4), { review } = chain, { admin, path } = review;
+  const [main, report, included, unscreened] = review.studies as [string, string, string, string];
+  for (const study of [main, report, included]) await chain.include(study);
+  await body(admin.post(`${path}/studies/${report}/link`, { mainReportId: main }));
+  const earlier = await now(review), named = async (query = '') => cells(await exported(review, 'left-out.csv', query), 'reason', 'study_id').sort();
+  await body(admin.post(`${path}/studies/${main}/retrieval`, { status: 'notRetrieved' }));
+  for (const study of [included, unscreened]) await posted(admin, `${path}/studies/${study}/remove`, { reason: 'Retracted paper' });
+  assert.deepEqual(await named(), [`mainReportNotIncluded|${report}`, `removed|${included}`]);
+  assert.deepEqual(await named(earlier), [`noGold|${main}`, `noGold|${included}`].sort());
 });
 
 test('a corrected vote takes a study out of the results, and brings it back', async () => {

@@ -30,6 +30,10 @@ size_t evd_deleted_since(struct evd_call *call, evd_stamp stamp, const struct ev
 /** The stages that existed, each with only the `settings` of that time. Batches are left out. */
 const struct evd_workflow *evd_workflow_at(struct evd_call *call, evd_stamp stamp);
 
+/** The facts that the study would have if it were neither merged nor removed. */
+struct evd_position_facts evd_position_facts_if_listed_at(struct evd_call *call, const struct evd_workflow *workflow,
+                                                          const struct evd_study *study, evd_stamp stamp);
+
 /** The study's facts for that workflow. */
 struct evd_position_facts evd_position_facts_at(struct evd_call *call, const struct evd_workflow *workflow,
                                                 const struct evd_study *study, evd_stamp stamp);

@@ -11,6 +11,9 @@
 /** The study at the end of this one's chain of merges, which may be itself. NULL for NULL or a broken chain. */
 const struct evd_study *evd_study_primary_read(struct evd_call *call, const struct evd_study *study);
 
+/** Was the study removed at that stamp, other than by a merge? */
+bool evd_study_is_removed_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp);
+
 /** Was the study neither merged nor removed at that stamp? */
 bool evd_study_is_listed_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp);
 

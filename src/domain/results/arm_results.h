@@ -5,8 +5,8 @@
 #include "evidenced/domain/results/effect_table.h"
 
 struct evd_found_result {
-    struct evd_arm_result result;
-    const struct evd_element *arm; /* NULL only with a reason */
+    struct evd_result result;
+    const struct evd_element *arm; /* NULL with a reason, or if it needs no control */
     struct evd_text key;           /* equal for the same outcome, time and subgroup */
     struct evd_text point_time;    /* a decimal; empty unless it is a point of a series */
     size_t order;
@@ -18,14 +18,13 @@ struct evd_found_result {
 size_t evd_arm_results_find(const struct evd_effect_form *form, const struct evd_elements *elements,
                             struct evd_arena *arena, struct evd_found_result **ret_results);
 
-bool evd_element_is_arm(const struct evd_effect_form *form, const struct evd_element *element);
+bool evd_element_is_arm(const struct evd_element *element);
 
 /** Does the form ask this arm, yes or no, whether it is a control? */
 bool evd_element_asks_if_control(const struct evd_effect_form *form, const struct evd_element *element);
 
 /** The element's own answers of this measure and value kind: their number, and in *ret_value one of them if any. */
-size_t evd_element_measured(const struct evd_effect_form *form, const struct evd_element *element,
-                            enum evd_measure measure, enum evd_answer_kind kind,
+size_t evd_element_measured(const struct evd_element *element, enum evd_measure measure, enum evd_answer_kind kind,
                             const struct evd_answer_value **ret_value);
 
 /** Equal for the trimmed names of one outcome, time or subgroup. */

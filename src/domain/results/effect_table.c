@@ -2,19 +2,26 @@
 
 #include "domain/forms/answer_bound.h"
 #include "domain/results/arm_results.h"
+#include "domain/results/reported.h"
 #include "evidenced/base/arena.h"
 
 #include <assert.h>
 
 enum { EXPECTED_SPELLINGS = 1024 };
 
+struct controls {
+    const struct evd_element *last;
+    size_t count;
+};
+
 /* Of one element. */
 struct role {
     bool is_control, has_results;
-    const struct evd_element *control; /* that this arm is compared with */
-    enum evd_omission_reason reason;   /* why it has none, unless it is a control */
-    const struct evd_element *inner_control;
-    size_t inner_controls; /* among its children */
+    const struct evd_element *control;  /* that this arm is compared with */
+    enum evd_omission_reason reason;    /* why it has none, unless it is a control */
+    struct controls inner;              /* among its children */
+    struct controls *peers;             /* among its siblings of the same question, which share this */
+    const struct evd_element *last_arm; /* among its children, while the roles are found */
 };
 
 struct pairing {
@@ -22,18 +29,20 @@ struct pairing {
     const struct evd_elements *elements;
     struct role *roles;
     struct evd_effect_table table;
+    bool has_study_results; /* then an arm may be named only for them */
 };
 
 static struct role *role_of(const struct pairing *pairing, const struct evd_element *element) {
     return &pairing->roles[element - pairing->elements->items];
 }
 
-/* A named control comes first. Otherwise it is the only control among the arm's siblings. */
+/* A named control comes first. Otherwise it is the only control in the arm's own list, or else among all its siblings.
+ */
 static enum evd_omission_reason find_control(const struct pairing *pairing, const struct evd_element *arm) {
     struct role *role = role_of(pairing, arm);
     const struct role *parent = role_of(pairing, arm->parent);
     const struct evd_answer_value *value = NULL;
-    size_t references = evd_element_measured(pairing->form, arm, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value);
+    size_t references = evd_element_measured(arm, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value);
     if (references > 1 || (references == 1 && value->texts.count > 1)) return EVD_OMITTED_SEVERAL_CONTROLS;
     if (references == 1 && value->texts.count == 1) {
         const struct evd_element *named = evd_elements_find(pairing->elements, value->texts.items[0]);
@@ -43,41 +52,59 @@ static enum evd_omission_reason find_control(const struct pairing *pairing, cons
     }
     if (role->is_control) return EVD_OMITTED_NOT_COMPARED;
     if (!evd_element_asks_if_control(pairing->form, arm)) return EVD_OMITTED_NO_CONTROL;
-    if (evd_element_measured(pairing->form, arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) != 1)
+    if (evd_element_measured(arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) != 1)
         return EVD_OMITTED_UNKNOWN_ROLE;
-    if (parent->inner_controls != 1)
-        return parent->inner_controls == 0 ? EVD_OMITTED_NO_CONTROL : EVD_OMITTED_SEVERAL_CONTROLS;
-    role->control = parent->inner_control;
+    const struct controls *controls = role->peers->count > 0 ? role->peers : &parent->inner;
+    if (controls->count != 1) return controls->count == 0 ? EVD_OMITTED_NO_CONTROL : EVD_OMITTED_SEVERAL_CONTROLS;
+    role->control = controls->last;
     return EVD_NOT_OMITTED;
 }
 
-static void find_roles(const struct pairing *pairing) {
+static void find_roles(const struct pairing *pairing, struct evd_arena *arena) {
     const struct evd_element *first = pairing->elements->items, *end = first + pairing->elements->count;
     for (const struct evd_element *arm = first; arm < end; arm++) {
         const struct evd_answer_value *value = NULL;
-        if (!evd_element_is_arm(pairing->form, arm) ||
-            evd_element_measured(pairing->form, arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) != 1 ||
-            !value->boolean)
-            continue;
-        role_of(pairing, arm)->is_control = true;
-        role_of(pairing, arm->parent)->inner_control = arm;
-        role_of(pairing, arm->parent)->inner_controls++;
+        if (!evd_element_is_arm(arm)) continue;
+        struct role *role = role_of(pairing, arm), *parent = role_of(pairing, arm->parent);
+        /* The elements of one question follow one another. */
+        bool is_first = parent->last_arm == NULL || parent->last_arm->question != arm->question;
+        role->peers = is_first ? EVD_NEW(arena, struct controls) : role_of(pairing, parent->last_arm)->peers;
+        parent->last_arm = arm;
+        role->is_control =
+            evd_element_measured(arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1 && value->boolean;
+        if (!role->is_control) continue;
+        role->peers->last = parent->inner.last = arm;
+        role->peers->count++;
+        parent->inner.count++;
     }
     for (const struct evd_element *arm = first; arm < end; arm++)
-        if (evd_element_is_arm(pairing->form, arm)) role_of(pairing, arm)->reason = find_control(pairing, arm);
+        if (evd_element_is_arm(arm)) role_of(pairing, arm)->reason = find_control(pairing, arm);
 }
 
 static int compare_elements(const struct evd_element *a, const struct evd_element *b) {
     return (a > b) - (a < b);
 }
 
+static int compare_subjects(const struct evd_found_result *a, const struct evd_found_result *b) {
+    int order = evd_text_compare(a->key, b->key);
+    return order != 0 ? order : (int)a->result.type - (int)b->result.type;
+}
+
+/* Those that lack the arm they need come first. */
+static int compare_without_arm(const struct evd_found_result *a, const struct evd_found_result *b) {
+    bool a_lacks = evd_result_needs_control(&a->result), b_lacks = evd_result_needs_control(&b->result);
+    if (a_lacks || b_lacks) return b_lacks - a_lacks;
+    int order = compare_subjects(a, b);
+    return order != 0 ? order : evd_text_compare(a->result.subject.arm, b->result.subject.arm);
+}
+
 /* Equal for one arm's results of one outcome and time. Results without an arm come first. */
 static int compare_results(const void *left, const void *right) {
     const struct evd_found_result *a = left, *b = right;
+    if (a->arm == NULL && b->arm == NULL) return compare_without_arm(a, b);
     if (a->arm == NULL || b->arm == NULL) return (a->arm != NULL) - (b->arm != NULL);
     int order = compare_elements(a->arm->parent, b->arm->parent);
-    if (order == 0) order = evd_text_compare(a->key, b->key);
-    if (order == 0) order = a->result.is_continuous - b->result.is_continuous;
+    if (order == 0) order = compare_subjects(a, b);
     if (order == 0) order = (a->point_time.size_bytes > 0) - (b->point_time.size_bytes > 0);
     if (order == 0 && a->point_time.size_bytes > 0) order = evd_decimal_compare(a->point_time, b->point_time);
     if (order == 0) order = evd_text_compare(a->arm->name, b->arm->name);
@@ -92,16 +119,32 @@ static int compare_in_order(const void *left, const void *right) {
 
 static void mark_repeated(struct evd_found_result *results, size_t count) {
     for (size_t i = 1; i < count; i++) {
-        if (results[i].arm == NULL || compare_results(&results[i - 1], &results[i]) != 0) continue;
+        if (compare_results(&results[i - 1], &results[i]) != 0) continue;
         for (size_t at = i - 1; at <= i; at++)
             if (results[at].reason == EVD_NOT_OMITTED) results[at].reason = EVD_OMITTED_REPEATED;
+    }
+}
+
+/* Estimates of one outcome and time against the same control are neighbours, and share its participants. */
+static void count_shared_estimates(struct evd_found_result *results, size_t count) {
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        size_t usable = 0;
+        for (; end < count && compare_subjects(&results[first], &results[end]) == 0; end++)
+            usable += results[end].reason == EVD_NOT_OMITTED;
+        for (size_t i = first; i < end; i++)
+            if (results[i].result.type == EVD_RESULT_ESTIMATE) results[i].result.comparisons = usable;
     }
 }
 
 /* Adds the comparison, or returns why there is none. */
 static enum evd_omission_reason pair(struct pairing *pairing, const struct evd_found_result *found,
                                      struct evd_found_result *results, size_t count) {
-    if (found->arm == NULL) return found->reason;
+    if (found->arm == NULL) {
+        pairing->has_study_results |= !evd_result_needs_control(&found->result);
+        if (found->reason == EVD_NOT_OMITTED)
+            pairing->table.effects[pairing->table.effect_count++] = (struct evd_effect){.treatment = &found->result};
+        return found->reason;
+    }
     struct role *role = role_of(pairing, found->arm);
     struct evd_found_result wanted = *found, *control = NULL;
     role->has_results = true;
@@ -124,6 +167,11 @@ static void omit(struct evd_effect_table *table, enum evd_omission_reason reason
 
 struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, const struct evd_elements *elements,
                                             struct evd_arena *arena) {
+    if (evd_reported_is_superseded(form->definition, elements)) {
+        struct evd_effect_table table = {.omissions = EVD_NEW(arena, struct evd_omission)};
+        omit(&table, EVD_OMITTED_FORM_CHANGED, (struct evd_result_subject){0});
+        return table;
+    }
     struct evd_found_result *results;
     size_t count = evd_arm_results_find(form, elements, arena, &results);
     struct pairing pairing = {
@@ -133,9 +181,10 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
         .table = {.effects = EVD_NEW_ARRAY(arena, struct evd_effect, count),
                   .omissions = EVD_NEW_ARRAY(arena, struct evd_omission, count + elements->count)}};
     enum evd_omission_reason *reasons = EVD_NEW_ARRAY(arena, enum evd_omission_reason, count);
-    find_roles(&pairing);
+    find_roles(&pairing, arena);
     if (count > 1) qsort(results, count, sizeof *results, compare_in_order);
     mark_repeated(results, count);
+    count_shared_estimates(results, count);
     for (size_t i = 0; i < count; i++)
         reasons[i] = pair(&pairing, &results[i], results, count);
     for (size_t i = 0; i < count; i++) {
@@ -146,7 +195,7 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
         if (reasons[i] != EVD_NOT_OMITTED && !is_a_control) omit(&pairing.table, reasons[i], results[i].result.subject);
     }
     for (const struct evd_element *arm = elements->items; arm < elements->items + elements->count; arm++)
-        if (evd_element_is_arm(form, arm) && !role_of(&pairing, arm)->has_results)
+        if (evd_element_is_arm(arm) && !role_of(&pairing, arm)->has_results && !pairing.has_study_results)
             omit(&pairing.table, EVD_OMITTED_NO_RESULT, (struct evd_result_subject){.arm = arm->name});
     if (pairing.table.effect_count + pairing.table.omission_count == 0)
         omit(&pairing.table, EVD_OMITTED_NO_RESULT, (struct evd_result_subject){0});

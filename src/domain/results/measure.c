@@ -102,10 +102,11 @@ bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind) {
     return (rules[measure].kinds & 1U << kind) != 0;
 }
 
-static bool is_listed(struct evd_text word, const char *words) {
-    while (*words != '\0') {
+bool evd_measure_knows_option(enum evd_measure measure, struct evd_text id) {
+    const char *words = rules[measure].options;
+    while (words != NULL && *words != '\0') {
         size_t length = strcspn(words, " ");
-        if (evd_text_equal(word, (struct evd_text){words, length})) return true;
+        if (evd_text_equal(id, (struct evd_text){words, length})) return true;
         words += length + (words[length] == ' ');
     }
     return false;
@@ -210,7 +211,9 @@ static void check_question(const struct check *check, uint32_t at, struct evd_er
     if (known != NULL) finding.expected = evd_text_from(known);
     for (size_t i = 0; i < question->options.count; i++) {
         const struct evd_question_option *option = &question->options.items[i];
-        if (known == NULL ? evd_judgement_of(option) != EVD_JUDGEMENT_NONE : is_listed(option->id, known)) continue;
+        if (known == NULL ? evd_judgement_of(option) != EVD_JUDGEMENT_NONE
+                          : evd_measure_knows_option(evd_question_measure(question), option->id))
+            continue;
         finding.found = question->options.items[i].label;
         evd_finding_note(&finding, evd_text_print(errors->arena, "/questions/%u/options/%zu/label", (unsigned)at, i),
                          errors);

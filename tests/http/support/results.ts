@@ -5,7 +5,8 @@ import { parseRecords } from './csv.js';
 import type { Review } from './review.js';
 import { body } from './screening.js';
 
-/** Answers by question. A unit's answer is `{ instances }`: each instance's answers, with its name under the unit's id. */
+/** Answers by question. A unit's answer is `{ instances }`: each instance's answers, with its name under the unit's id.
+ * `$id` sets an instance's id, for references. */
 export type Tree = { [question: string]: Schemas['AnswerValue'] | { instances: Tree[] } };
 type Change = Schemas['SaveRequest']['answers'];
 
@@ -24,8 +25,19 @@ export const questions: Schemas['QuestionInput'][] = [
 export function flatten(tree: Tree, path: Schemas['PathStep'][] = []): NonNullable<Change> {
   return Object.entries(tree).flatMap(([question, value]) =>
     typeof value === 'object' && 'instances' in value
-      ? value.instances.flatMap(instance => flatten(instance, [...path, { question, element: randomUUID() }]))
+      ? value.instances.flatMap(({ $id = randomUUID(), ...instance }) => flatten(instance, [...path, { question, element: $id as string }]))
       : [{ question, path, value, baseRevision: null }]);
+}
+
+/** For the outcomes template: an outcome's own answers, and its rows. Two rows are those of Drug and Placebo. */
+export type OutcomeTable = [outcome: Tree, ...rows: Tree[]];
+
+export function outcomeTables(tables: OutcomeTable[], study: Tree = {}): Tree {
+  const arms = ['Drug', 'Placebo'].map((arm, at) => ({ $id: randomUUID(), arm, control: at === 1 }));
+  const results = (rows: Tree[]) => rows.map((row, at) => ({ result: 'Result', ...rows.length === 2 && { resultArm: [arms[at]!.$id] }, ...row }));
+  const instances = tables.map(([outcome, ...rows]) =>
+    ({ outcome: 'Pain', ...outcome, time: { instances: [{ time: '1 year', result: { instances: results(rows) } }] } }));
+  return { design: 'parallel', arm: { instances: arms }, outcome: { instances }, ...study };
 }
 
 export async function complete(review: Review, person: Caller, study: string, tree: Tree): Promise<void> {

@@ -8,7 +8,7 @@ export const FIGURES = [
 ] as const;
 
 type Table = 'results.csv' | 'results.xlsx' | 'results-codebook.csv' | 'effects.csv' | 'left-out.csv';
-type Name = Table | 'risk-of-bias.csv' | (typeof FIGURES)[number]['name'];
+type Name = Table | 'analysis.R' | 'risk-of-bias.csv' | 'risk-of-bias-robvis.csv' | (typeof FIGURES)[number]['name'];
 
 const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
   name,
@@ -19,7 +19,20 @@ const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
 const measuresAny = (questions: Question[], ...wanted: Question['measures'][]): boolean =>
   questions.some(({ measures }) => wanted.includes(measures));
 
-export const hasEffects = (questions: Question[]): boolean => measuresAny(questions, 'events', 'mean', 'sd', 'se');
+export const hasEffects = (questions: Question[]): boolean =>
+  measuresAny(
+    questions,
+    'events',
+    'mean',
+    'sd',
+    'se',
+    'median',
+    'eventCount',
+    'estimate',
+    'cases',
+    'correlation',
+    'truePositives',
+  );
 export const hasJudgements = (questions: Question[]): boolean => measuresAny(questions, 'biasDomain', 'biasOverall');
 
 const CHARACTERISTICS: DownloadRow<FormScope> = {
@@ -43,17 +56,21 @@ const RESULTS: DownloadRow<FormScope> = {
 };
 const EFFECTS: DownloadRow<FormScope> = {
   title: 'Effect table',
-  about: 'One row per comparison, outcome and time, ready for metafor.',
-  files: [file('effects.csv')],
+  about: 'One row per comparison, outcome and time, ready for metafor. The R script draws its forest plots.',
+  files: [file('effects.csv'), file('analysis.R', 'R script')],
 };
 const JUDGEMENTS: DownloadRow<FormScope> = {
   title: 'Risk of bias',
-  about: 'A table for robvis, and two figures in SVG.',
-  files: [file('risk-of-bias.csv'), ...FIGURES.map(({ name, label }) => file(name, label))],
+  about: 'A table, its variant for robvis 0.3.0, and two figures in SVG.',
+  files: [
+    file('risk-of-bias.csv'),
+    file('risk-of-bias-robvis.csv', 'For robvis'),
+    ...FIGURES.map(({ name, label }) => file(name, label)),
+  ],
 };
 const LEFT_OUT: DownloadRow<FormScope> = {
   title: 'Left out',
-  about: 'Each study or result that these files leave out, and why. Removed and merged studies are not listed.',
+  about: 'Each study or result that these files leave out, and why.',
   files: [file('left-out.csv')],
 };
 

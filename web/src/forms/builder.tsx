@@ -7,6 +7,8 @@ import { useAction, useRedraw, useWindowEvent } from '../ui/hooks';
 import { Badge, ErrorNote, Note, type Tone } from '../ui/layout';
 import { inOrder } from './edit';
 import type { FormDraft } from './form-draft';
+import { OutcomeList } from './outcome-list';
+import { outcomeListOf, withOutcomeTables } from './outcomes';
 import { Outline } from './outline';
 import { Preview } from './preview';
 import { describeProblem, fileError, problemsOf, readQuestions } from './problems';
@@ -32,6 +34,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
   // Editing a question clears its problem.
   const problems = found.filter(({ question }) => draft.questions.includes(question));
   const [status, tone] = statusOf(draft);
+  const outcomeList = outcomeListOf(draft.questions);
 
   async function save() {
     checked.current = draft.questions;
@@ -80,6 +83,11 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
             if (file) void action.run(() => upload(file).finally(() => (input.value = '')));
           }}
         />
+        {!outcomeList && (
+          <Button disabled={archived || action.busy} onClick={() => draft.edit(withOutcomeTables(draft.questions))}>
+            Add outcome tables
+          </Button>
+        )}
         {draft.view.publishedVersion && !draft.isPublished && (
           <Button
             action={action}
@@ -91,6 +99,11 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
           </Button>
         )}
       </div>
+      {outcomeList && (
+        <fieldset class="card stack" disabled={archived || action.busy}>
+          <OutcomeList draft={draft} list={outcomeList} />
+        </fieldset>
+      )}
       <div class="columns">
         <fieldset class="card" disabled={archived || action.busy}>
           <Outline

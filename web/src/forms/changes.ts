@@ -10,6 +10,13 @@ const quoted = (options: Option[]) => options.map(({ label }) => `“${label}”
 const optionsOnlyIn = (one: Question, other: Question): Option[] =>
   (one.options ?? []).filter(({ id }) => !other.options?.some((option) => option.id === id));
 
+function describeOutcome({ label, outcome }: Option, before?: Option['outcome']): string[] {
+  if (!outcome || !before || JSON.stringify(outcome) === JSON.stringify(before)) return [];
+  return outcome.unit === before.unit && outcome.direction === before.direction
+    ? [`“${label}” starts with another table or other time points from now on.`]
+    : [`“${label}” has another unit or direction of benefit, also in earlier results. No number is converted.`];
+}
+
 function describeOptions(before: Question, after: Question): string {
   const added = optionsOnlyIn(after, before);
   const removed = optionsOnlyIn(before, after);
@@ -17,7 +24,15 @@ function describeOptions(before: Question, after: Question): string {
     const label = after.options?.find(({ id }) => id === old.id)?.label ?? old.label;
     return label === old.label ? [] : `“${old.label}” now reads “${label}”, also in earlier answers.`;
   });
-  const sentences = [added[0] && `Added ${quoted(added)}.`, removed[0] && `Removed ${quoted(removed)}.`, ...reworded];
+  const outcomes = (after.options ?? []).flatMap((option) =>
+    describeOutcome(option, before.options?.find(({ id }) => id === option.id)?.outcome),
+  );
+  const sentences = [
+    added[0] && `Added ${quoted(added)}.`,
+    removed[0] && `Removed ${quoted(removed)}.`,
+    ...reworded,
+    ...outcomes,
+  ];
   return sentences.filter(Boolean).join(' ') || 'The options are in a new order.';
 }
 

@@ -5,6 +5,7 @@ import { Button } from '../ui/controls';
 import { count } from '../ui/format';
 import { add, containerOf, inOrder, KINDS, move, nameOf, provisionalId, remove } from './edit';
 import type { FormDraft } from './form-draft';
+import { outcomeListOf } from './outcomes';
 import { QuestionEditor } from './question-editor';
 import { answersOf } from './question-placement';
 
@@ -125,9 +126,20 @@ export function Outline({ draft, open, onOpen, problems }: Props) {
           </div>
         )}
       </div>
-      {hasElements(question) && list(question)}
+      {hasElements(question) && contents(question)}
     </li>
   );
+
+  // The many questions behind the outcome tables seldom need editing.
+  const contents = (group: Question) =>
+    outcomeListOf(tree.inside(group.id)) ? (
+      <details open={inOrder(tree, group.id).some(({ id }) => id === open || problems.has(id))}>
+        <summary>The questions of the outcome tables</summary>
+        {list(group)}
+      </details>
+    ) : (
+      list(group)
+    );
 
   const list = (group?: Question) => (
     <ol class="outline">

@@ -84,7 +84,7 @@ export const OUTCOMES = template(
     measured('arm', 'Arms', 'unit', { help: 'One for each group that the study compares, including the control.' }),
     measured('control', 'Is this the control arm?', 'boolean', { unit: 'arm', required: true }),
     measured('control', 'Its control', 'reference', {
-      id: 'comparedWith',
+      id: 'ownControl',
       help: 'Needed only if the study has several control arms.',
       target: 'arm',
       parent: { questionId: 'control', anyOf: ['false'] },

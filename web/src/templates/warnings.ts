@@ -1,11 +1,15 @@
-// Numbers that cannot be true. The effect table leaves out the same ones (src/domain/results/effect_table.c).
+// Warnings about impossible numbers and inconsistent judgements.
 import type { Place } from '@evidenced/client';
 import { groupBy, keyOf, type Answer, type Path, type Question } from '../extraction/tree';
+import { biasWarning } from './bias-warning';
+import { impossibility, type Measure } from './impossible';
 
 /** A sentence for the reviewer, about the answer at `place`. */
 export type NumberWarning = { place: Place; message: string };
 
 type Measured = { question: Question; answer: Answer };
+
+const RATIOS: unknown[] = ['OR', 'RR', 'HR', 'IRR'];
 
 const frameKey = (path: Path): string => keyOf({ question: '', path });
 
@@ -36,20 +40,23 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
     return inArm && arms.length === 1 ? Number(inArm.answer.value) : undefined;
   }
 
-  return measured.flatMap(({ question, answer }) => {
-    const path = answer.path ?? [];
-    const message = problem(question, Number(answer.value), participants(path));
-    return message === undefined ? [] : [{ place: { question: question.id, path }, message }];
-  });
-}
+  const nearest = (path: Path, measure: Measure): Measured | undefined =>
+    find(path, measure) ?? (path.length > 0 ? nearest(path.slice(0, -1), measure) : undefined);
 
-function problem({ measures, kind }: Question, value: number, participants: number | undefined): string | undefined {
-  if (measures === 'participants' && value < 1) return 'There must be at least one participant.';
-  if (measures === 'events' && value < 0) return 'The number of events cannot be negative.';
-  if (measures === 'events' && participants !== undefined && participants > 0 && value > participants)
-    return `There are more events (${value}) than participants (${participants}).`;
-  if (measures !== 'sd' && measures !== 'se') return undefined;
-  const name = measures === 'sd' ? 'standard deviation' : 'standard error';
-  if (kind !== 'series' && value < 0) return `A ${name} cannot be negative.`;
-  return participants === 1 ? `A ${name} needs at least two participants.` : undefined;
+  function problem({ question, answer }: Measured, path: Path): string | undefined {
+    const measure = question.measures!;
+    if (measure === 'biasOverall') return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? []);
+    if ([find(path, 'notReported')?.answer.value].flat().includes(measure))
+      return 'This is also marked as not reported.';
+    return impossibility(measure, Number(answer.value), {
+      number: (other) => Number(other === 'participants' ? participants(path) : find(path, other)?.answer.value),
+      isRatio: RATIOS.includes(nearest(path, 'estimateType')?.answer.value),
+    });
+  }
+
+  return measured.flatMap((one) => {
+    const path = one.answer.path ?? [];
+    const message = problem(one, path);
+    return message === undefined ? [] : [{ place: { question: one.question.id, path }, message }];
+  });
 }

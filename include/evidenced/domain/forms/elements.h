@@ -20,6 +20,7 @@ struct evd_elements {
     struct evd_element *items; /* the study first; each before its children */
     size_t count;
     const struct evd_element **by_id; /* without the study */
+    int64_t form_seq;                 /* the version that was answered, where the caller sets it */
 };
 
 /** Borrows the dataset and the session that was arranged by it. Lives in the arena. */

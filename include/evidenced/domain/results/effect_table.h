@@ -1,5 +1,6 @@
 /*
- * The effect table of one study: each arm's results, paired with those of its control. Pure.
+ * The effect table of one study: each arm's results, paired with those of its control, and the results that need none.
+ * Pure.
  *
  * Two results are paired when their arms have the same parent, and their outcome, time and subgroup are the same,
  * ignoring case, outer spaces and the zeros of a number. The subgroup is the names of the enclosing elements that
@@ -10,27 +11,20 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/forms/elements.h"
-#include "evidenced/domain/results/omission.h"
+#include "evidenced/domain/results/result.h"
 
-/* The measures of a form's newest version. They apply to answers under every version. */
+/* What a form's newest version asks. An answer has the measure of the newest version that has its question. */
 struct evd_effect_form {
     const struct evd_definition *definition;
-    uint32_t *asked_in; /* by question number, then for the study itself: what is asked directly in its elements */
-    bool has_results;   /* does any question give events or a mean? */
+    uint64_t *asked_in; /* by question number, then for the study itself: what is asked directly in its elements */
+    bool has_results;   /* does any question give a result? */
 };
 
 struct evd_effect_form evd_effect_form_of(const struct evd_definition *newest, struct evd_arena *arena);
 
-struct evd_arm_result {
-    struct evd_result_subject subject;
-    bool is_continuous, sd_is_from_se;
-    int64_t participants, events;
-    struct evd_text mean, sd; /* as entered; an SD from an SE is SE × √n to 12 digits */
-    size_t comparisons;       /* that use it as their control */
-};
-
 struct evd_effect {
-    const struct evd_arm_result *treatment, *control;
+    const struct evd_result *treatment;
+    const struct evd_result *control; /* NULL for a type that needs none */
 };
 
 struct evd_effect_table {

@@ -22,6 +22,10 @@ _Static_assert(EVD_END_OF_measure < 64, "a set of measures has a bit for each, a
 #define EVD_ARM_RESULTS (EVD_MEASURES(EVENTS) | EVD_MEASURES(MEAN) | EVD_MEASURES(MEDIAN) | EVD_MEASURES(EVENT_COUNT))
 #define EVD_STUDY_RESULTS                                                                                              \
     (EVD_MEASURES(ESTIMATE) | EVD_MEASURES(CASES) | EVD_MEASURES(CORRELATION) | EVD_DIAGNOSTIC_COUNTS)
+/* What describes any result below the element in which it is answered. */
+#define EVD_RESULT_DESCRIPTIONS                                                                                        \
+    (EVD_MEASURES(DESIGN) | EVD_MEASURES(CLUSTER_SIZE) | EVD_MEASURES(ICC) | EVD_MEASURES(SCALE) |                     \
+     EVD_MEASURES(DIRECTION) | EVD_MEASURES(SCORE))
 
 static inline bool evd_measure_is_in(enum evd_measure measure, uint64_t set) {
     return (set & EVD_MEASURE_BIT(measure)) != 0;
@@ -29,6 +33,9 @@ static inline bool evd_measure_is_in(enum evd_measure measure, uint64_t set) {
 
 /** May a question of this kind measure it? A split question counts as a unit. */
 bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind);
+
+/** Is this one of the option ids that the effect table reads for the measure? Most measures have none. */
+bool evd_measure_knows_option(enum evd_measure measure, struct evd_text id);
 
 /* The scales of several tools, from the lowest risk to the highest. */
 enum evd_judgement {

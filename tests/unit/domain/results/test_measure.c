@@ -16,6 +16,12 @@ START_TEST(a_measure_needs_the_right_kind_and_frame) {
         {"[" ARM "{'id':'u','kind':'unit'},{'id':'r','unit':'u','kind':'reference','target':'arm','measures':'arm'},"
          "{'id':'e','unit':'u','kind':'integer','measures':'events'}]",
          ""},
+        {"[{'id':'r','kind':'decimal','measures':'correlation'},{'id':'n','kind':'integer','measures':'participants'}]",
+         ""},
+        {"[{'id':'m','kind':'decimal','measures':'median'}]", "/questions/0/measures measureOutsideArm"},
+        {"[{'id':'l','kind':'decimal','measures':'ciLower'}]", "/questions/0/measures measureAlone"},
+        {"[{'id':'o'," LOW ",'measures':'listedOutcome'}]", "/questions/0/measures measureOutsideOutcome"},
+        {"[{'id':'d'," LOW ",'measures':'design'}]", "/questions/0/options/0/label measureOptionUnknown"},
         {"[{'id':'a','kind':'text','measures':'arm'}]", "/questions/0/measures measureNotAllowed"},
         {"[" ARM "{'id':'e'," IN_ARM "'decimal','measures':'events'}]", "/questions/1/measures measureNotAllowed"},
         {"[" ARM "{'id':'n','kind':'integer','measures':'participants'}]", "/questions/1/measures measureOutsideArm"},

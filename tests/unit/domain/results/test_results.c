@@ -1,4 +1,5 @@
 #include "../forms.h"
+#include "domain/results/quantile.h"
 #include "evidenced/domain/results/effect_table.h"
 #include "evidenced/domain/results/result_table.h"
 
@@ -33,14 +34,13 @@ static struct evd_elements elements_of(const char *text) {
     return evd_elements_of(&dataset, &session, &arena);
 }
 
-static void print_result(struct evd_buffer *out, const struct evd_arm_result *result) {
-    evd_buffer_print(out, " " EVD_TEXT_FMT " ", EVD_TEXT_ARG(result->subject.arm));
-    if (result->is_continuous)
-        evd_buffer_print(out, EVD_TEXT_FMT "±" EVD_TEXT_FMT "%s", EVD_TEXT_ARG(result->mean), EVD_TEXT_ARG(result->sd),
-                         result->sd_is_from_se ? "*" : "");
-    else
-        evd_buffer_print(out, "%d", (int)result->events);
-    evd_buffer_print(out, "/%d", (int)result->participants);
+static void print_result(struct evd_buffer *out, const struct evd_result *result) {
+    evd_buffer_print(out, " " EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(result->subject.arm),
+                     EVD_TEXT_ARG(result->value));
+    if (result->type == EVD_RESULT_CONTINUOUS)
+        evd_buffer_print(out, "±" EVD_TEXT_FMT "%s", EVD_TEXT_ARG(result->spread),
+                         result->method == EVD_SPREAD_FROM_SE ? "*" : "");
+    evd_buffer_print(out, "/" EVD_TEXT_FMT, EVD_TEXT_ARG(evd_result_reported(result, EVD_MEASURE_PARTICIPANTS)));
 }
 
 /* `outcome|time|subgroup treatment control xSHARED; …`, then `arm reason; …`. A star marks an SD from an SE. */
@@ -187,5 +187,16 @@ START_TEST(column_names_are_valid_and_unique) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: results", results_are_paired_or_omitted_with_a_reason,
+START_TEST(critical_values_are_those_of_r) {
+    ck_assert_double_eq_tol(evd_normal_critical_value(0.95), 1.95996398454005, 1e-12);
+    ck_assert_double_eq_tol(evd_t_critical_value(0.95, 1), 12.706204736175, 1e-10);
+    ck_assert_double_eq_tol(evd_t_critical_value(0.9, 2), 2.919985580354, 1e-10);
+    ck_assert_double_eq_tol(evd_t_critical_value(0.95, 9), 2.262157162798, 1e-10);
+    ck_assert_double_eq_tol(evd_t_critical_value(0.99, 24), 2.796939504774, 1e-10);
+    ck_assert_double_eq_tol(evd_t_critical_value(0.95, 1000), 1.962339080826, 1e-10);
+    ck_assert_double_eq_tol(evd_t_critical_value(0.95, 1001), 1.962336705281, 1e-10);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: results", critical_values_are_those_of_r, results_are_paired_or_omitted_with_a_reason,
               a_row_repeats_what_encloses_it_and_what_it_refers_to, column_names_are_valid_and_unique)
