@@ -117,9 +117,9 @@ bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mon
 
 .PHONY: bench-dump
 
-# bench-dump: time and peak memory of dumping and loading a project; needs 7 GB in TMPDIR
-bench-dump: $(CLIENT)/compiled $(PROGRAMS)
-	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(CLIENT)/dump_bench.js 200 2000
+# bench-dump: time and peak memory of dumping and loading a project; needs 7 GB in TMPDIR; STORE=mongodb
+bench-dump: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
+	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/dump_bench.js 200 2000
 
 .PHONY: bench-locks bench-form bench-screening
 

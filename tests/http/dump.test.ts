@@ -1,7 +1,7 @@
 // A project leaves as a dump and comes back.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { until } from './locks/cluster.js';
@@ -68,6 +68,7 @@ test('a dump brings back neither access, an invitation, a deleted file nor an er
   await body(ada.ask('DELETE', `/v1/people/${ada.id}`, { key: null }));
   assert.match(load(server, file), /Nobody has access yet/);
   await admin.refused('NotFound', 'GET', path);
+  assert.ok(ctl(['member', 'list', '--control', server.control, '--project', review.project]).includes(ada.id));
   ctl(['member', 'set', '--control', server.control, '--project', review.project, admin.id, 'admin']);
   await ada.refused('NotFound', 'GET', path);
   assert.deepEqual((await body(admin.get(`${path}/invitations`))).items, []);
@@ -134,6 +135,16 @@ test('an import that was running continues after the load', async () => {
   await until('the import', async () => (await read()).status === 'succeeded');
   assert.equal((await read()).counts.added, 1500);
   await verified(review);
+});
+
+test('a damaged PDF fails the dump until it is uploaded again', async () => {
+  const review = await Review.ready(laptop), report = pdf(), attach = () => body(upload(review, review.admin, review.studies[0]!, report));
+  const stored = `${dataOf(laptop)}/store/files/${review.project}-${(await attach()).sha256}`;
+  rmSync(stored);
+  writeFileSync(stored, pdf());
+  assert.throws(() => dump(review), /verify/);
+  await attach();
+  load(server, dump(review));
 });
 
 test('one project is taken out of a restored backup', async () => {

@@ -320,7 +320,7 @@ static const struct {
     {"project show more", 2, "takes no arguments"},
     {"project", 2,
      "There is no such verb. Try: project create, project list, project show, project rename, project archive, "
-     "project unarchive, project delete."},
+     "project unarchive, project dump, project load, project delete."},
     {"project show --project=" NOBODY " --", 4, "NotFound"},
     {"project show --control @/nobody.sock --wait 0", 5, "nobody.sock: No such file or directory."},
     {"project create x --control @/nobody.sock --wait 0", 5, "To repeat it, add: --key "},

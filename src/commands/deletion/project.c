@@ -233,7 +233,7 @@ static void expiry_derive(struct evd_call *call) {
     if (state->load != NULL) end_load(call, state);
 }
 
-static const struct evd_command expire_loads = {EVD_JOB_COMMAND("ExpireLoads"), .read = expiry_read,
-                                                .derive = expiry_derive};
+static const struct evd_command expire_loads = {EVD_JOB_COMMAND("ExpireLoads"), .uses_reserve = true,
+                                                .read = expiry_read, .derive = expiry_derive};
 
 const struct evd_job evd_job_expire_loads = {.command = &expire_loads, .period_ms = EXPIRY_PERIOD_MS};

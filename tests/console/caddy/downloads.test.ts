@@ -12,7 +12,8 @@ import { body } from '../../http/support/screening.js';
 import { click, download, launch, sees, skip as noBrowser } from '../browser.js';
 import { startProxy, type Fault } from './proxy.js';
 
-const skip = spawnSync('caddy', ['version']).error ? 'needs caddy: sh deploy/bootstrap check-full' : noBrowser;
+const caddy = spawnSync('caddy', ['version'], { encoding: 'utf8' });
+const skip = caddy.error ? 'needs caddy: sh deploy/bootstrap check-full' : noBrowser;
 const report = pdf(3_000_000);
 let daemon: Daemon, review: Review, proxy: Awaited<ReturnType<typeof startProxy>>, file: string, fault: Fault = 'none';
 
@@ -43,6 +44,7 @@ test('evidencectl saves a whole download, and nothing of a cut or damaged one', 
     await assert.rejects(save(verb), { code: 1, stderr: /cut short/ });
     assert.ok(!existsSync(output));
   }
+  if (/^v?2\.[0-7]\./.test(caddy.stdout)) await assert.rejects(save('export references'), { stderr: /end mark is missing/ });
   fault = 'flip';
   await assert.rejects(save(`files download ${file}`), { code: 1, stderr: /SHA-256/ });
 });
