@@ -2,25 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { add, move, nest, possibleContainers, possibleParents, remove, setKind, withFinalIds } from '../../web/src/forms/edit.js';
-import { readNumber } from '../../web/src/extraction/numbers.js';
 import { FormTree } from '../../web/src/extraction/tree.js';
 
 const plain = (value: unknown) => JSON.parse(JSON.stringify(value));
 const ids = (questions: any[]) => questions.map(({ id, section }) => (section ? `[${section}] ${id}` : id)).join(' ');
 const find = (questions: any[], id: string) => plain(questions.find(question => question.id === id));
-
-test('a number is read as papers print it, and an ambiguous one is not guessed', () => {
-  const decimals = {
-    '71,5': '71.5', '71·5': '71.5', '1.50': '1.50', ' −0,125': '-0.125', ',5': '0.5', '+3': '3', '1234,567': '1234.567', '1.234': '1.234',
-    '1,234.5': '1234.5', '1.234,5': '1234.5', '1 234,5': '1234.5', '1\u202f234': '1234', '1,234,567': '1234567', '1.234.567': '1234567',
-  };
-  for (const [text, number] of Object.entries(decimals)) assert.deepEqual(readNumber('decimal', text), { number }, text);
-  for (const text of ['', '-', '1,2,3', '12 34', '1,23.4', '1e3', '5 mg', '3-4', '<0.05', '1.', '1'.repeat(35)])
-    assert.deepEqual(Object.keys(readNumber('decimal', text)), ['problem'], text);
-  assert.deepEqual([readNumber('decimal', '-1,234').number, readNumber('decimal', '-1,234').choices], [undefined, ['-1234', '-1.234']]);
-  const integers = { '1,234': '1234', '12 000': '12000', '007': '7', '1.234': undefined, '71,5': undefined, '9007199254740993': undefined };
-  for (const [text, number] of Object.entries(integers)) assert.equal(readNumber('integer', text).number, number, text);
-});
 
 const form: any[] = [
   { id: 'trial', kind: 'boolean', section: 'Methods', future: { kept: true } },

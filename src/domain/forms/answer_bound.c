@@ -58,6 +58,15 @@ int evd_decimal_compare(struct evd_text a, struct evd_text b) {
     return left.negative ? -order : order;
 }
 
+struct evd_text evd_decimal_shortest(struct evd_text text, struct evd_arena *arena) {
+    if (!evd_decimal_is_valid(text)) return text;
+    struct parts parts = parts_of(text);
+    if (parts.whole.size_bytes == 0) parts.whole = EVD_TEXT("0");
+    return evd_text_print(arena, "%s" EVD_TEXT_FMT "%s" EVD_TEXT_FMT, parts.negative ? "-" : "",
+                          EVD_TEXT_ARG(parts.whole), parts.fraction.size_bytes > 0 ? "." : "",
+                          EVD_TEXT_ARG(parts.fraction));
+}
+
 bool evd_bound_is_allowed(enum evd_question_kind kind) {
     return kind == EVD_QUESTION_INTEGER || kind == EVD_QUESTION_DECIMAL || kind == EVD_QUESTION_DATE;
 }

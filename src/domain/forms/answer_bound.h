@@ -15,6 +15,9 @@ bool evd_decimal_is_valid(struct evd_text text);
 /** Two valid decimals by their values, exactly, digit for digit: 1.50 equals 01.5, -0 equals 0. <0, 0, >0. */
 int evd_decimal_compare(struct evd_text a, struct evd_text b);
 
+/** A decimal without the zeros and the sign that do not change its value. Any other text is returned as it is. */
+struct evd_text evd_decimal_shortest(struct evd_text text, struct evd_arena *arena);
+
 /** Have answers of this kind an order? */
 bool evd_bound_is_allowed(enum evd_question_kind kind);
 

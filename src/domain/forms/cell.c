@@ -2,10 +2,9 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/forms/number.h"
 
-#define LARGEST_INTEGER ((INT64_C(1) << 53) - 1)
-#define DIGITS          "0123456789"
-enum { NUMBER_BYTES = 40, LIST_ITEMS = 500 };
+enum { LIST_ITEMS = 500 };
 
 /* Removes the text up to the next separator from *rest, and returns it trimmed. */
 static struct evd_text next_part(struct evd_text *rest, char separator) {
@@ -101,67 +100,35 @@ static struct evd_answer_value references_of(const struct evd_cells *row, struct
     return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list};
 }
 
+/* What is no number stays text, for the check to describe. */
+static struct evd_answer_value number_of(struct evd_text text, bool is_integer, struct evd_errors *errors) {
+    int64_t integer;
+    enum evd_number_status status = evd_number_read(text, is_integer, errors->arena, &text);
+    if (status == EVD_NUMBER_AMBIGUOUS) {
+        struct evd_error *error =
+            evd_errors_note(errors, EVD_TEXT(""), is_integer ? EVD_ERROR_WRONG_TYPE : EVD_ERROR_NOT_A_DECIMAL);
+        if (error != NULL)
+            error->message = evd_text_print(
+                errors->arena,
+                "\"" EVD_TEXT_FMT
+                "\" is ambiguous. Write one number, without thousands separators and with a point before any decimals.",
+                EVD_TEXT_ARG(text));
+    }
+    if (status == EVD_NUMBER_READ && is_integer && evd_text_to_i64(text, &integer))
+        return (struct evd_answer_value){.kind = EVD_ANSWER_INTEGER, .integer = integer};
+    return (struct evd_answer_value){.kind = EVD_ANSWER_TEXT, .text = text};
+}
+
 static struct evd_answer_value series_of(struct evd_cell cell, struct evd_errors *errors) {
     struct evd_texts list = list_of(cell, errors);
     struct evd_answer_point *points = EVD_NEW_ARRAY(errors->arena, struct evd_answer_point, list.count);
     for (size_t i = 0; i < list.count; i++) {
-        points[i].time = next_part(&list.items[i], ' ');
-        points[i].average = next_part(&list.items[i], ' ');
-        if (list.items[i].size_bytes > 0) points[i].error = list.items[i];
+        points[i].time = number_of(next_part(&list.items[i], ' '), false, errors).text;
+        points[i].average = number_of(next_part(&list.items[i], ' '), false, errors).text;
+        if (list.items[i].size_bytes > 0) points[i].error = number_of(list.items[i], false, errors).text;
     }
     return (struct evd_answer_value){.kind = list.count == 0 ? EVD_ANSWER_TEXTS : EVD_ANSWER_POINTS,
                                      .points = {points, list.count}};
-}
-
-/* 1.5e-3 as 0.0015. The text is terminated. */
-static struct evd_text without_exponent(struct evd_text text, struct evd_arena *arena) {
-    static const char zeros[NUMBER_BYTES + 1] = "0000000000000000000000000000000000000000";
-    int sign = text.bytes[0] == '-';
-    const char *first = text.bytes + sign;
-    if (strspn(first, DIGITS) != 1) return text;
-    const char *fraction = first + 1 + (first[1] == '.');
-    int count = (int)strspn(fraction, DIGITS);
-    if (fraction[count] != 'e' && fraction[count] != 'E') return text;
-    const char *power = fraction + count + 1, *digits = power + (*power == '+' || *power == '-');
-    int64_t magnitude;
-    if (!evd_text_to_i64(evd_text_from(digits + (digits[0] == '0' && digits[1] != '\0')), &magnitude) ||
-        magnitude < 0 || magnitude > NUMBER_BYTES)
-        return text;
-    int shift = (int)magnitude;
-    if (*power == '-' && shift > 0)
-        return evd_text_print(arena, "%.*s0.%.*s%c%.*s", sign, "-", shift - 1, zeros, *first, count, fraction);
-    if (shift >= count)
-        return evd_text_print(arena, "%.*s%.*s%.*s", sign + 1, text.bytes, count, fraction, shift - count, zeros);
-    return evd_text_print(arena, "%.*s%.*s.%.*s", sign + 1, text.bytes, shift, fraction, count - shift,
-                          fraction + shift);
-}
-
-/*
- * A number without grouping or exponent, and with a decimal point. A lone comma before three digits groups only in an
- * integer: as a decimal, 1,500 is ambiguous and stays as it is. A lone point is always the decimal point.
- */
-static struct evd_text plain_number(struct evd_text text, bool is_integer, struct evd_arena *arena) {
-    char plain[NUMBER_BYTES + 1];
-    if (text.size_bytes > NUMBER_BYTES) return text;
-    const char *start = evd_text_copy(arena, text).bytes, *digits = start + (*start == '-');
-    const char *separator = digits + strspn(digits, DIGITS), *end = separator;
-    bool may_group = separator > digits && separator - digits <= 3 && *digits != '0' && strspn(separator, ",. '") == 1;
-    while (may_group && *end == *separator && strspn(end + 1, DIGITS) == 3)
-        end += 4;
-    bool is_lone = end == separator + 4 && *end != '.' && *end != ',';
-    if ((end > separator && *end == *separator) || (is_lone && *separator == ',' && !is_integer)) return text;
-    if (is_lone && (*separator == '.' || *end != '\0')) end = separator;
-    size_t size = 0;
-    for (const char *at = start; *at != '\0'; at++)
-        if (at >= end || *at != *separator) plain[size++] = (char)(*at == ',' ? '.' : *at);
-    return without_exponent(evd_text_copy(arena, (struct evd_text){plain, size}), arena);
-}
-
-/* A data frame with missing values writes its integers as 12.0. */
-static bool parse_integer(struct evd_text text, int64_t *ret_number) {
-    struct evd_text whole = next_part(&text, '.');
-    return (text.size_bytes == 0 || evd_cell_is(text, "0;00")) && evd_text_to_i64(whole, ret_number) &&
-           *ret_number >= -LARGEST_INTEGER && *ret_number <= LARGEST_INTEGER;
 }
 
 /* 2026/3/1 and 1.3.2026 as 2026-03-01. 1/3/2026 is ambiguous and stays as it is. */
@@ -178,18 +145,16 @@ static struct evd_text plain_date(struct evd_text text, struct evd_arena *arena)
 /* What cannot be converted stays text, for the check to describe. */
 static struct evd_answer_value value_of(const struct evd_cells *row, struct evd_cell cell, struct evd_errors *errors) {
     int kind = cell.question->kind.value;
-    int64_t integer;
     bool is_true = cell.question->split || evd_cell_is(cell.text, "true;yes;y;1;1.0");
     if (cell.question->split ||
         (kind == EVD_QUESTION_BOOLEAN && (is_true || evd_cell_is(cell.text, "false;no;n;0;0.0"))))
         return (struct evd_answer_value){.kind = EVD_ANSWER_BOOLEAN, .boolean = is_true};
-    if (kind == EVD_QUESTION_INTEGER && parse_integer(plain_number(cell.text, true, errors->arena), &integer))
-        return (struct evd_answer_value){.kind = EVD_ANSWER_INTEGER, .integer = integer};
+    if (kind == EVD_QUESTION_INTEGER || kind == EVD_QUESTION_DECIMAL)
+        return number_of(cell.text, kind == EVD_QUESTION_INTEGER, errors);
     if (kind == EVD_QUESTION_MULTICHOICE)
         return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list_of(cell, errors)};
     if (kind == EVD_QUESTION_REFERENCE) return references_of(row, cell, errors);
     if (kind == EVD_QUESTION_SERIES) return series_of(cell, errors);
-    if (kind == EVD_QUESTION_DECIMAL) cell.text = plain_number(cell.text, false, errors->arena);
     if (kind == EVD_QUESTION_DATE) cell.text = plain_date(cell.text, errors->arena);
     return (struct evd_answer_value){.kind = EVD_ANSWER_TEXT,
                                      .text = option_id(cell.question, cell.text, errors->arena)};

@@ -1,0 +1,65 @@
+/* Rules that the console has too. tests/console/shared_cases.test.ts runs the same tables. */
+#include "../forms.h"
+#include "evidenced/domain/forms/number.h"
+
+static const char *text_in(const json_t *object, const char *name) {
+    return json_string_value(json_object_get(object, name));
+}
+
+static const char *dumped(const json_t *json) {
+    size_t size = json_dumpb(json, NULL, 0, 0);
+    char *text = EVD_NEW_ARRAY(&arena, char, size + 1);
+    (void)json_dumpb(json, text, size, 0);
+    return text;
+}
+
+static void check_number(const json_t *row, bool is_integer) {
+    const char *text = text_in(row, "text"), *kind = is_integer ? "integer" : "decimal";
+    struct evd_text read = EVD_TEXT("invalid");
+    if (evd_number_read(evd_text_from(text), is_integer, &arena, &read) == EVD_NUMBER_AMBIGUOUS)
+        read = EVD_TEXT("ambiguous");
+    ck_assert_msg(evd_text_equal(read, evd_text_from(text_in(row, kind))), "%s %s: " EVD_TEXT_FMT, kind, text,
+                  EVD_TEXT_ARG(read));
+}
+
+START_TEST(numbers_are_read_as_in_the_console) {
+    json_t *rows = json_load_file("tests/fixtures/numbers.json", 0, NULL);
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    begin();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        check_number(json_array_get(rows, i), false);
+        check_number(json_array_get(rows, i), true);
+    }
+    end();
+    json_decref(rows);
+}
+END_TEST
+
+/* A question is asked where Complete accepts an answer to it. */
+static bool is_asked(const struct evd_definition *definition, json_t *given, const char *path) {
+    struct evd_errors errors;
+    size_t count;
+    (void)json_object_set_new(given, path, json_string("An answer"));
+    const struct evd_answer *answers = answers_of(dumped(given), &count);
+    evd_errors_init(&errors, &arena);
+    evd_answers_check_complete(definition, answers, count, &errors);
+    return strstr(places_in(&errors), path) == NULL;
+}
+
+START_TEST(conditions_apply_as_in_the_console) {
+    json_t *table = json_load_file("tests/fixtures/conditions.json", 0, NULL), *rows = json_object_get(table, "cases");
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    begin();
+    const struct evd_definition *definition = definition_of(dumped(json_object_get(table, "questions")));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        bool asked = is_asked(definition, json_object_get(row, "answers"), text_in(row, "path"));
+        ck_assert_msg(asked == json_is_true(json_object_get(row, "asked")), "%s", dumped(row));
+    }
+    end();
+    json_decref(table);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: cases shared with the console", numbers_are_read_as_in_the_console,
+              conditions_apply_as_in_the_console)
