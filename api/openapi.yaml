@@ -33330,6 +33330,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        correctedTo:
+          $ref: "#/components/schemas/AnswerValue"
+          description: The reviewer's later answer to this shared question, given in another form. Left out for a reference.
     Capacity:
       type: object
       description: Reviewers per study for a form.
@@ -34010,6 +34013,18 @@ components:
           items:
             $ref: "#/components/schemas/CandidateAnswer"
           description: Of the candidates that answered.
+        agreedValue:
+          $ref: "#/components/schemas/AnswerValue"
+          description: The more precise spelling of an agreed number, which gold takes. Left out if it is the first of `values`.
+        changed:
+          type: boolean
+          description: The values changed after the resolution's choice for this row was made.
+        previous:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/PreviousAnswer"
+          description: The values that the choice of a changed row was made on, if they are known.
     ComparisonView:
       type: object
       description: A task's candidates, without their authors.
@@ -34042,18 +34057,23 @@ components:
           format: int64
           minimum: 0
           description: How many there are.
+        ownCandidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: The label of the caller's own answers.
         rows:
           type: array
           maxItems: 30000
           items:
             $ref: "#/components/schemas/ComparisonRow"
-          description: By path, then in the form's order.
+          description: By path, then in the form's order. Changed rows that no candidate answers come last.
         saved:
           $ref: "#/components/schemas/Resolution"
-          description: The last saved resolution.
+          description: The last saved resolution. Unless a draft continues it, it is carried over to these candidates.
         draft:
           $ref: "#/components/schemas/Resolution"
-          description: The caller's autosave.
+          description: The caller's autosave. If it continues the last Save, it is carried over to these candidates.
         draftBaseVersion:
           type: string
           format: uuid
@@ -35873,6 +35893,7 @@ components:
         - `unknownReason`: The profile does not offer this reason here.
         - `unknownProfileVersion`: The profile has no such published version.
         - `noConflict`: The votes on this study do not conflict.
+        - `choiceOutdated`: A reviewer's answer changed after this was chosen. Choose again, or confirm the choice.
         - `unresolved`: The candidates differ here. Give an answer or withdraw it.
         - `invalidPair`: Pair instances of different candidates, of one unit and under one parent.
         - `optionRemoved`: The form's current version no longer has this option.
@@ -36048,6 +36069,7 @@ components:
         - unknownReason
         - unknownProfileVersion
         - noConflict
+        - choiceOutdated
         - unresolved
         - invalidPair
         - optionRemoved
@@ -41599,6 +41621,20 @@ components:
           outcome: PreviewDigestChanged
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    PreviousAnswer:
+      type: object
+      description: A candidate's value when a choice was made.
+      required:
+        - value
+      properties:
+        candidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: Its current label. Left out if the reviewer is no longer a candidate.
+        value:
+          $ref: "#/components/schemas/AnswerValue"
+          description: The answer, of the type its question asks for.
     ProfileDefinition:
       type: object
       description: The criteria and rules of a screening profile.
@@ -43437,6 +43473,17 @@ components:
           items:
             $ref: "#/components/schemas/Unpairing"
           description: Instances that share a name but are not the same. They get new ids, which `pairs` may name.
+        inputEtag:
+          type: string
+          format: uuid
+          description: Of the comparison that it was made on. If that is not the current one, its new choices count as `changed`.
+        confirmed:
+          type: array
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/AnswerPlace"
+          description: Choices that were made or checked on that comparison, so their rows are no longer `changed`. Needs
+            `inputEtag`.
     ResolutionInput:
       type: object
       description: Decisions laid over the agreed answers.
@@ -43473,6 +43520,21 @@ components:
           items:
             $ref: "#/components/schemas/UnpairingInput"
           description: Instances that share a name but are not the same. They get new ids, which `pairs` may name.
+        inputEtag:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Of the comparison that it was made on. If that is not the current one, its new choices count as `changed`.
+        confirmed:
+          type:
+            - array
+            - "null"
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/AnswerPlaceInput"
+          description: Choices that were made or checked on that comparison, so their rows are no longer `changed`. Needs
+            `inputEtag`.
       additionalProperties: false
     ResolveQueryRequest:
       type: object

@@ -33,7 +33,7 @@ static void gold_read(struct evd_call *call, struct evd_verification *verificati
     if (found->snapshot->inputs.count == 0) return;
     found->comparison = (struct evd_comparison){.history = evd_form_history_read(call, form),
                                                 .mapped_seq = found->snapshot->mapped_seq,
-                                                .has_legacy_pairing = found->snapshot->mapped_seq == 0};
+                                                .rules = evd_gold_rules(found->snapshot)};
     if (evd_candidates_read(call, found->snapshot->inputs, &found->comparison).code != EVD_OK) return;
     evd_reader_want_definition(call, evd_form_version_id(call->ids.project, head->form, found->snapshot->form_version),
                                &found->comparison.definition);

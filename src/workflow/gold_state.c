@@ -1,10 +1,12 @@
 #include "evidenced/workflow/gold_state.h"
 
+#include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/shared_answers.h"
 #include "evidenced/workflow/tasks.h"
 
 #include <assert.h>
@@ -18,6 +20,7 @@ struct reading {
     const struct evd_gold_query *const *queries; /* the form's, read when first needed */
     size_t query_count;
     bool has_queries;
+    struct evd_shared_reader shared;
 };
 
 struct sessions {
@@ -53,19 +56,38 @@ static struct sessions sessions_at(struct evd_call *call, const struct reading *
     return own;
 }
 
-/* The versions that a task would have compared at the stamp. */
-static struct evd_uuids candidates_at(struct evd_call *call, const struct reading *reading,
-                                      const struct evd_study *study, struct sessions members, evd_stamp stamp) {
+/* What a task would have compared at a stamp. */
+struct candidates {
+    struct evd_uuids versions;
+    const struct evd_form_session **sessions; /* by version */
+};
+
+static struct candidates candidates_at(struct evd_call *call, const struct reading *reading,
+                                       const struct evd_study *study, struct sessions members, evd_stamp stamp) {
+    struct evd_arena *arena = evd_call_arena(call);
     struct sessions sessions = sessions_at(call, reading, study, members, stamp);
-    struct evd_uuids versions = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), 0};
+    struct candidates found = {.versions.items = EVD_NEW_ARRAY(arena, evd_uuid, sessions.count + 1),
+                               .sessions = EVD_NEW_ARRAY(arena, const struct evd_form_session *, sessions.count)};
     for (size_t i = 0; i < sessions.count; i++) {
         if (sessions.items[i] == NULL) continue;
         struct evd_session_at session = evd_session_at(call, sessions.items[i], stamp);
-        if (session.is_completed &&
-            evd_form_history_counts(reading->history, stamp, session.form_version_seq, evd_call_arena(call)))
-            versions.items[versions.count++] = session.version;
+        if (!session.is_completed || !evd_form_history_counts(reading->history, stamp, session.form_version_seq, arena))
+            continue;
+        found.sessions[found.versions.count] = sessions.items[i];
+        found.versions.items[found.versions.count++] = session.candidate;
     }
-    return versions;
+    return found;
+}
+
+struct evd_uuids evd_task_inputs_at(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
+                                    evd_stamp stamp) {
+    struct sessions members = want_members(call, study, form->base.id);
+    evd_reader_fetch(call);
+    const struct reading reading = {
+        .form = form->base.id, .stamp = stamp, .history = evd_form_history_read(call, form)};
+    struct evd_uuids inputs = candidates_at(call, &reading, study, members, stamp).versions;
+    evd_uuids_sort(inputs);
+    return inputs;
 }
 
 /* NULL if they are damaged. */
@@ -96,6 +118,23 @@ static bool has_stale_option(struct evd_call *call, const struct reading *readin
     return false;
 }
 
+/* Gold that was published after the correction is sound, unless it still has the replaced value for that question. */
+static bool is_outdated_by(struct evd_call *call, const struct evd_gold_subject *subject,
+                           struct evd_shared_corrections corrections) {
+    const struct evd_gold_snapshot *gold = subject->snapshot;
+    if (corrections.count == 0) return false;
+    const struct evd_annotation_revision *const *revisions =
+        subject->revisions != NULL ? subject->revisions : read_revisions(call, gold);
+    for (const struct evd_shared_correction *at = corrections.items; at < corrections.items + corrections.count; at++) {
+        if (revisions == NULL || at->latest->base.stamp > gold->base.stamp) return true;
+        for (int64_t i = 0; i < gold->pin_count; i++)
+            if (evd_text_equal(revisions[i]->question, at->pinned->question) &&
+                evd_values_agree(at->question, &revisions[i]->value, &at->pinned->value, evd_call_arena(call)))
+                return true;
+    }
+    return false;
+}
+
 static bool is_queried(struct evd_call *call, struct reading *reading, const struct evd_gold_subject *subject) {
     const struct evd_gold_task *task = evd_task_find(subject->study, reading->form);
     if (subject->study->base.stamp <= reading->stamp) {
@@ -116,11 +155,16 @@ static enum evd_gold_state state_of(struct evd_call *call, struct reading *readi
                                     const struct evd_gold_subject *subject, struct sessions members) {
     const struct evd_gold_snapshot *gold = subject->snapshot;
     assert(evd_uuid_equal(gold->form, reading->form));
-    struct evd_uuids accepted =
-        gold->completed_anyway ? candidates_at(call, reading, subject->study, members, gold->base.stamp) : gold->inputs;
-    if (!evd_uuids_match(accepted, candidates_at(call, reading, subject->study, members, reading->stamp)) ||
-        has_stale_option(call, reading, subject))
+    struct evd_uuids accepted = gold->completed_anyway
+                                    ? candidates_at(call, reading, subject->study, members, gold->base.stamp).versions
+                                    : gold->inputs;
+    struct candidates current = candidates_at(call, reading, subject->study, members, reading->stamp);
+    if (!evd_uuids_match(accepted, current.versions) || has_stale_option(call, reading, subject))
         return EVD_GOLD_OUTDATED;
+    for (size_t i = 0; i < current.versions.count; i++)
+        if (is_outdated_by(call, subject,
+                           evd_shared_corrections_read(call, &reading->shared, subject->study, current.sessions[i])))
+            return EVD_GOLD_OUTDATED;
     return is_queried(call, reading, subject) ? EVD_GOLD_QUERIED : EVD_GOLD_CURRENT;
 }
 
@@ -132,13 +176,16 @@ enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, 
     EVD_WANT(call, FORM, form, &head);
     for (size_t i = 0, keys = 0; i < count; i++) {
         members[i] = want_members(call, subjects[i].study, form);
-        keys += members[i].count;
+        keys += evd_shared_sessions_want(call, subjects[i].study);
         if (keys < KEYS_PER_FETCH) continue;
         evd_reader_fetch(call);
         keys = 0;
     }
     evd_reader_fetch(call);
-    struct reading reading = {.form = form, .stamp = stamp, .history = evd_form_history_read(call, head)};
+    struct reading reading = {.form = form,
+                              .stamp = stamp,
+                              .history = evd_form_history_read(call, head),
+                              .shared = {.form = form, .stamp = stamp}};
     for (size_t i = 0; i < count; i++)
         states[i] = state_of(call, &reading, &subjects[i], members[i]);
     return states;

@@ -1,5 +1,6 @@
 #include "evidenced/workflow/history.h"
 
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/domain/stages/summary.h"
@@ -42,6 +43,7 @@ struct evd_form_history evd_form_history_read(struct evd_call *call, const struc
 struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_form_session *head, evd_stamp stamp) {
     if (head->base.stamp <= stamp)
         return (struct evd_session_at){.version = head->current_version,
+                                       .candidate = evd_candidate_version(head->current_version, head->repeats),
                                        .form_version_seq = head->pinned_form_version,
                                        .is_completed = head->state.value == EVD_SESSION_COMPLETED};
     const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = head->base.id};
@@ -51,6 +53,7 @@ struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_for
     if (version == NULL) return (struct evd_session_at){0};
     enum evd_session_state state = evd_session_state_after((enum evd_version_kind)version->kind.value);
     return (struct evd_session_at){.version = version->base.id,
+                                   .candidate = evd_candidate_version(version->base.id, version->repeats),
                                    .form_version_seq = version->form_version_seq,
                                    .is_completed = state == EVD_SESSION_COMPLETED};
 }

@@ -57,7 +57,8 @@ struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_st
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
-        if (sessions[i] != NULL) inputs.items[inputs.count++] = sessions[i]->current_version;
+        if (sessions[i] != NULL)
+            inputs.items[inputs.count++] = evd_candidate_version(sessions[i]->current_version, sessions[i]->repeats);
     evd_uuids_sort(inputs);
     return inputs;
 }

@@ -244,7 +244,8 @@ START_TEST(notices_about_candidates_arrive_once_at_midnight) {
         pass_minutes(700);
         EXPECT(OK, get_session, who, NULL);
         EXPECT(OK, complete, who,
-               "{'stage':$stage,'formVersion':1,'baseVersion':$versionId,'draft':null,'answers':[]}");
+               "{'stage':$stage,'formVersion':1,'baseVersion':$versionId,'draft':null,'answers':[],"
+               "'withdrawn':[{'question':'q1'}]}");
         ck_assert_int_eq(unread_after_dispatch(), 0);
     }
     pass_minutes(40);

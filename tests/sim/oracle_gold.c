@@ -39,6 +39,20 @@ static void check_answer(struct sim *sim, const struct evd_gold_snapshot *gold, 
         sim_fail(sim, "a gold answer was neither agreed nor chosen");
 }
 
+static evd_uuid first_equal_complete(struct sim *sim, const struct evd_form_session *session) {
+    evd_uuid first = evd_uuid_nil(), answer = pinned_choice(sim, session->current_version)->base.id;
+    for (evd_uuid id = session->current_version;
+         session->state.value == EVD_SESSION_COMPLETED && !evd_uuid_is_nil(id);) {
+        const struct evd_form_session_version *version = sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, id);
+        if (version->kind.value == EVD_VERSION_WITHDRAW || version->form_version_seq != session->pinned_form_version ||
+            !evd_uuid_equal(pinned_choice(sim, id)->base.id, answer))
+            break;
+        if (version->kind.value == EVD_VERSION_COMPLETE) first = id;
+        id = version->base_version;
+    }
+    return first;
+}
+
 void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, const struct evd_gold_snapshot *gold,
                      int64_t qualifying) {
     const struct sim_intent *intent = ((const struct sim_attempt *)commit->tag)->intent;
@@ -48,7 +62,7 @@ void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, con
     size_t count, current = 0;
     const void **sessions = sim_all(sim, SIM_NOW, EVD_IN_FORM_SESSION, &count);
     for (size_t i = 0; i < count; i++)
-        current += evd_uuids_contain(gold->inputs, ((const struct evd_form_session *)sessions[i])->current_version);
+        current += evd_uuids_contain(gold->inputs, first_equal_complete(sim, sessions[i]));
     if (!json_is_true(json_object_get(request, "completeAnyway")) &&
         (current != gold->inputs.count || (int64_t)current != qualifying))
         sim_fail(sim, "gold was published from outdated candidates");

@@ -25,7 +25,7 @@ static const struct {
     {&evd_command_list_requested_reviews, 1, 3, NULL},
     {&evd_command_request_review, 3, 18, "{'generation':$generation,'candidate':'A'}"},
     {&evd_command_save_reconciliation, 3, 18, SAVE},
-    {&evd_command_complete_reconciliation, 3, 25, SAVE},
+    {&evd_command_complete_reconciliation, 3, 26, SAVE},
     {&evd_command_get_gold, 1, 7, NULL},
     {&evd_command_raise_query, 1, 14, "{'revision':$revision,'message':'Why?'}"},
     {&evd_command_list_queries, 3, 8, NULL},

@@ -17,4 +17,8 @@ struct evd_gold_subject {
 enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
                                           const struct evd_gold_subject *subjects, size_t count);
 
+/** The versions that a task would have compared at the stamp, sorted. */
+struct evd_uuids evd_task_inputs_at(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
+                                    evd_stamp stamp);
+
 #endif

@@ -13,7 +13,8 @@ const void *evd_latest_at(struct evd_call *call, struct evd_scan scan, size_t se
 struct evd_form_history evd_form_history_read(struct evd_call *call, const struct evd_form *form);
 
 struct evd_session_at {
-    evd_uuid version; /* nil: none yet */
+    evd_uuid version;   /* nil: none yet */
+    evd_uuid candidate; /* the version that reconciliation takes for it */
     int64_t form_version_seq;
     bool is_completed;
 };

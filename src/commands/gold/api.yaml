@@ -201,6 +201,8 @@ types:
       withdrawn: "Answers to leave out, with everything below them."
       pairs: "Instances that the reviewers named differently."
       unpaired: "Instances that share a name but are not the same. They get new ids, which `pairs` may name."
+      inputEtag: "Of the comparison that it was made on. If that is not the current one, its new choices count as `changed`."
+      confirmed: "Choices that were made or checked on that comparison, so their rows are no longer `changed`. Needs `inputEtag`."
   approval_counts:
     description: The open tasks that a bulk approval examined.
     members:
@@ -227,20 +229,30 @@ types:
     description: A page of requested reviews.
   candidate_answer:
     description: One candidate's answer.
+    members:
+      correctedTo: "The reviewer's later answer to this shared question, given in another form. Left out for a reference."
+  previous_answer:
+    description: A candidate's value when a choice was made.
+    members:
+      candidate: "Its current label. Left out if the reviewer is no longer a candidate."
   comparison_row:
     description: One question at one path.
     members:
       agreed: "Every candidate gave the same value."
       values: "Of the candidates that answered."
+      agreedValue: "The more precise spelling of an agreed number, which gold takes. Left out if it is the first of `values`."
+      changed: "The values changed after the resolution's choice for this row was made."
+      previous: "The values that the choice of a changed row was made on, if they are known."
   comparison_view:
     description: A task's candidates, without their authors.
     members:
       task: "The task."
       inputsChanged: "The candidates changed after they were pinned. Start again to see them."
       candidates: "How many there are."
-      rows: "By path, then in the form's order."
-      saved: "The last saved resolution."
-      draft: "The caller's autosave."
+      ownCandidate: "The label of the caller's own answers."
+      rows: "By path, then in the form's order. Changed rows that no candidate answers come last."
+      saved: "The last saved resolution. Unless a draft continues it, it is carried over to these candidates."
+      draft: "The caller's autosave. If it continues the last Save, it is carried over to these candidates."
       draftBaseVersion: "The version that the draft is based on."
       refusedAutosave: "The resolution of the caller's last refused autosave. It may be older than `saved`."
       refusedSave: "The resolution of the caller's last refused Save or Complete. It may be older than `saved`."

@@ -43,6 +43,7 @@ static struct evd_gold_publication *prepare(struct evd_call *call, struct evd_ph
     if (errors.total > 0) return NULL;
     return evd_gold_read(call, read, gold,
                          (struct evd_gold_snapshot){.inputs = inputs,
+                                                    .by_value = true,
                                                     .form_version = evd_definition_version(comparison->definition)->seq,
                                                     .published_by = step->operation->requested_by});
 }

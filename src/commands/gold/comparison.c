@@ -7,13 +7,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/review.h"
-
-evd_uuid evd_input_etag(struct evd_uuids inputs) {
-    evd_uuid etag = evd_uuid_derive("inputEtag", NULL, 0);
-    for (size_t i = 0; i < inputs.count; i++)
-        etag = evd_made_id("inputEtag", etag, inputs.items[i], 0);
-    return etag;
-}
+#include "evidenced/workflow/shared_answers.h"
 
 evd_uuid evd_reconciliation_draft_id(const struct evd_call *call) {
     return evd_made_id("reconciliationDraft", evd_task_id(call->ids.study, call->ids.form), call->caller, 0);
@@ -28,10 +22,25 @@ struct comparing {
     const struct evd_form *form;
     const struct evd_reconciliation_draft *draft, *refused_autosave, *refused_save;
     const struct evd_reconciliation_version *saved;
-    struct evd_uuids current, shown;
+    struct evd_uuids current;
+    struct evd_based_resolution based;          /* the caller's, for the candidates that are shown */
+    struct evd_shared_corrections *corrections; /* by candidate */
     struct evd_comparison comparison;
     struct evd_outcome outcome;
 };
+
+static void read_corrections(struct evd_call *call, struct comparing *state) {
+    struct evd_shared_reader reader = {.form = call->ids.form, .stamp = UINT64_MAX};
+    size_t count = state->comparison.candidate_count;
+    state->corrections = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_shared_corrections, count);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_form_session *session;
+        evd_uuid author = state->comparison.candidates[i].author;
+        EVD_WANT(call, FORM_SESSION, evd_study_session_id(state->study, call->ids.form, author), &session);
+        evd_reader_fetch(call);
+        if (session != NULL) state->corrections[i] = evd_shared_corrections_read(call, &reader, state->study, session);
+    }
+}
 
 static void comparison_read(struct evd_call *call) {
     struct comparing *state = EVD_CALL_STATE(call, comparing);
@@ -49,22 +58,35 @@ static void comparison_read(struct evd_call *call) {
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
     state->current = evd_task_inputs_read(call, state->study, call->ids.form);
-    state->shown =
-        task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller) ? task->inputs : state->current;
+    struct evd_resolution_basis shown = {.inputs = state->current, .by_value = true};
+    if (task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller)) shown = evd_task_basis(task);
     state->comparison = evd_comparison_read(call, state->form);
-    state->outcome = evd_candidates_read(call, state->shown, &state->comparison);
+    state->comparison.rules = evd_basis_rules(&shown);
+    state->outcome = evd_candidates_read(call, shown.inputs, &state->comparison);
+    if (state->outcome.code != EVD_OK) return;
+    state->based = evd_resolution_read(
+        call, (struct evd_resolution_source){.study = state->study, .form = state->form, .draft = state->draft}, shown);
+    evd_resolution_refresh(&state->based, evd_call_arena(call));
+    evd_compare_pruned(&state->comparison, &state->based.resolution, evd_call_arena(call));
+    read_corrections(call, state);
 }
 
 static struct evd_outcome comparison_refuse(struct evd_call *call) {
     return ((const struct comparing *)call->state)->outcome;
 }
 
+static struct evd_comparison_row empty_row(const struct evd_answer *answer, struct evd_arena *arena) {
+    struct evd_comparison_row view = {.question = answer->question, .path.count = answer->path_count};
+    if (view.path.count > 0)
+        view.path.items = evd_arena_copy(arena, answer->path, view.path.count * sizeof *view.path.items);
+    return view;
+}
+
 static struct evd_comparison_row show_row(const struct evd_comparison *comparison, const struct evd_compared *row,
                                           struct evd_arena *arena) {
-    struct evd_comparison_row view = {
-        .question = row->first->question, .path.count = row->first->path_count, .agreed = row->agreed};
-    if (view.path.count > 0)
-        view.path.items = evd_arena_copy(arena, row->first->path, view.path.count * sizeof *view.path.items);
+    struct evd_comparison_row view = empty_row(row->first, arena);
+    view.agreed = row->agreed;
+    if (row->agreed && row->value != row->first->value) view.agreed_value = *row->value;
     view.values.items = EVD_NEW_ARRAY(arena, struct evd_candidate_answer, comparison->candidate_count);
     for (size_t i = 0; i < comparison->candidate_count; i++)
         if (row->answers[i] != NULL)
@@ -76,28 +98,84 @@ static struct evd_comparison_row show_row(const struct evd_comparison *compariso
     return view;
 }
 
+static struct evd_text label_of(const struct evd_comparison *comparison, evd_uuid author) {
+    const struct evd_candidate *candidate = evd_comparison_candidate(comparison, author);
+    return candidate == NULL ? (struct evd_text){0} : candidate->label;
+}
+
+static void show_stale(const struct evd_comparison *comparison, const struct evd_choice *choice,
+                       struct evd_comparison_view *view, struct evd_arena *arena) {
+    const struct evd_compared *compared = evd_comparison_find(comparison, choice->context);
+    if (compared == NULL && view->rows.count == EVD_LIMIT_COMPARED_ANSWERS) return;
+    struct evd_comparison_row *row =
+        &view->rows.items[compared == NULL ? view->rows.count++ : (size_t)(compared - comparison->rows)];
+    if (compared == NULL) *row = empty_row(&choice->answer, arena);
+    row->changed = true;
+    row->previous.count = choice->stale->previous.count;
+    if (row->previous.count > 0)
+        row->previous.items = EVD_NEW_ARRAY(arena, struct evd_previous_answer, row->previous.count);
+    for (size_t i = 0; i < row->previous.count; i++) {
+        const struct evd_authored_value *given = &choice->stale->previous.items[i];
+        row->previous.items[i] =
+            (struct evd_previous_answer){.candidate = label_of(comparison, given->author), .value = given->value};
+    }
+}
+
+static void show_correction(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
+                            const struct evd_shared_correction *correction, struct evd_comparison_view *view) {
+    const struct evd_compared *compared = evd_comparison_find_own(comparison, candidate->author, correction->pinned);
+    /* A reference holds the reviewer's own instance ids. */
+    if (compared == NULL || compared->question->kind.value == EVD_QUESTION_REFERENCE) return;
+    const struct evd_comparison_row *row = &view->rows.items[compared - comparison->rows];
+    for (size_t i = 0; i < row->values.count; i++)
+        if (evd_text_equal(row->values.items[i].candidate, candidate->label))
+            row->values.items[i].corrected_to = correction->latest->value;
+}
+
+static void show_rows(const struct comparing *state, struct evd_comparison_view *view, struct evd_arena *arena) {
+    const struct evd_comparison *comparison = &state->comparison;
+    if (comparison->candidate_count == 0) return;
+    struct evd_choices choices = evd_choices_of(&state->based, arena);
+    view->rows.items = EVD_NEW_ARRAY(arena, struct evd_comparison_row, comparison->row_count + choices.count);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        view->rows.items[view->rows.count++] = show_row(comparison, &comparison->rows[i], arena);
+    for (size_t i = 0; i < choices.count; i++)
+        if (choices.items[i].stale != NULL) show_stale(comparison, &choices.items[i], view, arena);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        for (size_t at = 0; at < state->corrections[i].count; at++)
+            show_correction(comparison, &comparison->candidates[i], &state->corrections[i].items[at], view);
+}
+
+/* A draft that another Save overtook is not carried over. If it may be stale, its etag says so when it is sent again.
+ */
+static struct evd_resolution *show_overtaken(struct evd_call *call, const struct comparing *state) {
+    const struct evd_resolution_basis *basis = state->draft->basis;
+    if (state->draft->resolution == NULL) return NULL;
+    struct evd_resolution *resolution = EVD_CHANGE(call, resolution, state->draft->resolution);
+    if (basis == NULL || basis->stale.count > 0 || !evd_uuids_match(basis->inputs, state->based.basis.inputs))
+        resolution->inputs = evd_input_etag((struct evd_uuids){0});
+    return resolution;
+}
+
 static void comparison_derive(struct evd_call *call) {
     struct comparing *state = call->state;
-    struct evd_comparison *comparison = &state->comparison;
+    const struct evd_comparison *comparison = &state->comparison;
+    bool has_draft = evd_task_draft_is_current(evd_task_find(state->study, call->ids.form), state->draft);
     struct evd_comparison_view view = {.task = evd_task_show(call, state->study, call->ids.form),
-                                       .inputs = evd_input_etag(state->shown),
-                                       .inputs_changed = !evd_uuids_match(state->current, state->shown),
+                                       .inputs = evd_input_etag(state->based.basis.inputs),
+                                       .inputs_changed = !evd_uuids_match(state->current, state->based.basis.inputs),
                                        .candidates = (int64_t)comparison->candidate_count,
-                                       .saved = state->saved == NULL ? NULL : state->saved->resolution};
+                                       .own_candidate = label_of(comparison, call->caller)};
     if (comparison->definition != NULL) view.form_version = evd_definition_version(comparison->definition)->seq;
+    if (state->saved != NULL) view.saved = has_draft ? state->saved->resolution : &state->based.resolution;
     if (state->draft != NULL) {
-        view.draft = state->draft->resolution;
+        view.draft = has_draft ? &state->based.resolution : show_overtaken(call, state);
         view.draft_base = state->draft->base_version;
         view.draft_etag = state->draft->base.version;
     }
     if (state->refused_save != NULL) view.refused_save = state->refused_save->resolution;
     if (state->refused_autosave != NULL) view.refused_autosave = state->refused_autosave->resolution;
-    struct evd_errors invalid_pairs; /* Save reports them; the view must stay readable */
-    evd_errors_init(&invalid_pairs, evd_call_arena(call));
-    evd_compare(comparison, view.draft != NULL ? view.draft : view.saved, &invalid_pairs);
-    view.rows.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_comparison_row, comparison->row_count);
-    for (size_t i = 0; i < comparison->row_count; i++)
-        view.rows.items[view.rows.count++] = show_row(comparison, &comparison->rows[i], evd_call_arena(call));
+    show_rows(state, &view, evd_call_arena(call));
     evd_call_receipt(call, &evd_type_comparison_view, &view);
 }
 

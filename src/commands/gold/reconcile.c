@@ -8,6 +8,7 @@ struct reconciling {
     struct evd_task_reads read;
     struct evd_reconciliation_draft *draft;      /* mutable; version 0 when none is stored */
     const struct evd_reconciliation_draft *copy; /* of the last refused request of this kind */
+    struct evd_based_resolution based;           /* the request's */
     struct evd_comparison comparison;
     struct evd_errors errors;
     evd_uuid current_etag, version;
@@ -28,6 +29,15 @@ static void draft_read(struct evd_call *call) {
     state->draft = EVD_CHANGE(call, reconciliation_draft, stored == NULL ? &fresh : stored);
 }
 
+/* Find the stale choices of the request's resolution, from the one that it replaces. */
+static void read_basis(struct evd_call *call, const struct evd_resolution *resolution,
+                       struct evd_resolution_basis basis, bool is_foreign) {
+    struct reconciling *state = call->state;
+    const struct evd_resolution_source source = {
+        .study = state->read.study, .form = state->read.form, .draft = state->draft};
+    state->based = evd_resolution_read_next(call, source, basis, resolution, is_foreign);
+}
+
 /* A refused resolution is stored beside the draft, which may hold another tab's work. */
 static void keep_copy(struct evd_call *call, struct evd_resolution *resolution, evd_uuid base_version) {
     const struct reconciling *state = call->state;
@@ -45,6 +55,21 @@ static void keep_copy(struct evd_call *call, struct evd_resolution *resolution, 
 }
 
 /* Autosave. The draft is personal, so it is stored even after the claim is lost. */
+
+static void autosave_read(struct evd_call *call) {
+    const struct evd_reconciliation_draft_request *request = call->request;
+    draft_read(call);
+    const struct reconciling *state = call->state;
+    const struct evd_gold_task *task = state->read.task;
+    if (task == NULL) return;
+    struct evd_resolution_basis basis = evd_task_basis(task);
+    const struct evd_resolution_basis *own = state->draft->basis;
+    /* A tab that still shows the draft's candidates goes on with them, so that its pairs can be carried over later. */
+    if (own != NULL && !evd_uuids_match(own->inputs, basis.inputs) &&
+        evd_uuid_equal(request->resolution->inputs, evd_input_etag(own->inputs)))
+        basis = (struct evd_resolution_basis){.inputs = own->inputs, .by_value = own->by_value};
+    read_basis(call, request->resolution, basis, request->generation < task->inputs_since);
+}
 
 static bool is_repeated(struct evd_call *call, const struct evd_reconciliation_draft *draft) {
     const struct evd_reconciliation_draft_request *request = call->request;
@@ -78,6 +103,7 @@ static void draft_derive(struct evd_call *call) {
     evd_call_receipt(call, &evd_type_reconciliation_draft_receipt, &receipt);
     if (is_repeated(call, state->draft)) return;
     state->draft->resolution = request->resolution;
+    state->draft->basis = EVD_CHANGE(call, resolution_basis, &state->based.basis);
     state->draft->base_version = request->base_version;
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
     if (!receipt.claim_held || state->read.study->bulk_lock != NULL) return;
@@ -99,7 +125,7 @@ const struct evd_command evd_command_put_reconciliation_draft = {
     .request = &evd_type_reconciliation_draft_request,
     .answer = &evd_type_reconciliation_draft_receipt,
     .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED),
-    .read = draft_read,
+    .read = autosave_read,
     .refuse = draft_refuse,
     .keep = draft_keep,
     .derive = draft_derive,
@@ -148,17 +174,21 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     state->comparison = evd_comparison_read(call, state->read.form);
     outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
     if (outcome.code != EVD_OK) return outcome;
+    read_basis(call, request->resolution, evd_task_basis(state->read.task), false);
+    state->comparison.rules = evd_basis_rules(&state->based.basis);
     evd_errors_init(&state->errors, evd_call_arena(call));
     evd_compare(&state->comparison, request->resolution, &state->errors);
     struct evd_gold_answers gold =
         evd_resolve(&state->comparison, request->resolution, completes(call), &state->errors);
     if (gold.count > EVD_LIMIT_PINS) return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PINS, "gold answers");
+    if (completes(call)) evd_choices_check(&state->comparison, &state->based, &state->errors);
     if (state->errors.total == 0 && completes(call))
         state->publication = evd_gold_read(
             call, &state->read, gold,
             (struct evd_gold_snapshot){
                 .inputs = state->read.task->inputs,
                 .saved = state->version,
+                .by_value = state->based.basis.by_value,
                 .form_version = evd_definition_version(state->comparison.definition)->seq,
                 .published_by = call->caller,
                 .by_consensus = evd_task_reviewer(state->read.study, call->ids.form, call->caller)->version_seq > 0,
@@ -192,11 +222,13 @@ static void save_derive(struct evd_call *call) {
                                                  .previous = task->saved,
                                                  .inputs = task->inputs,
                                                  .resolution = request->resolution,
+                                                 .basis = EVD_CHANGE(call, resolution_basis, &state->based.basis),
                                                  .saved_at = call->now_ms};
     EVD_INSERT_RECORD(call, reconciliation_version, &version);
     task->saved = state->draft->base_version = state->version;
     task->settled_for = evd_uuid_nil();
     state->draft->resolution = NULL;
+    state->draft->basis = NULL;
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
     evd_task_touch(call, task);
     if (state->publication != NULL) evd_gold_write(call, &state->read, state->publication);

@@ -109,6 +109,8 @@ static void start_derive(struct evd_call *call) {
     if (task != NULL) task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
     if (task != NULL && renewed_generation(call) == 0) {
         task->generation++;
+        if (task->inputs_since == 0 || !evd_uuids_match(state->inputs, task->inputs))
+            task->inputs_since = task->generation;
         task->inputs = state->inputs;
     }
     evd_task_write(call, &state->read, 0);
@@ -337,11 +339,11 @@ const struct evd_command evd_command_assign_task = {
 
 static evd_uuid read_author(struct evd_call *call, const struct evd_task_reads *read, struct evd_text label) {
     struct evd_comparison *comparison = EVD_NEW(evd_call_arena(call), struct evd_comparison);
-    struct evd_errors errors;
+    struct evd_resolution_basis basis = evd_task_basis(read->task);
     *comparison = evd_comparison_read(call, read->form);
     if (evd_candidates_read(call, read->task->inputs, comparison).code != EVD_OK) return evd_uuid_nil();
-    evd_errors_init(&errors, evd_call_arena(call));
-    evd_compare(comparison, NULL, &errors);
+    comparison->rules = evd_basis_rules(&basis);
+    evd_candidates_label(comparison, evd_call_arena(call));
     for (size_t i = 0; i < comparison->candidate_count; i++)
         if (evd_text_equal(comparison->candidates[i].label, label)) return comparison->candidates[i].author;
     return evd_uuid_nil();

@@ -6,12 +6,11 @@
 #include "evidenced/domain/reconciliation/comparison.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/runtime/reader.h"
+#include "evidenced/workflow/resolution.h"
 #include "evidenced/workflow/tasks.h"
 
 #define EVD_TASKS_PATH "/v1/projects/{project}/forms/{form}"
 #define EVD_TASK_PATH  "/v1/projects/{project}/studies/{study}/forms/{form}"
-
-evd_uuid evd_input_etag(struct evd_uuids inputs);
 
 /** The key of the caller's draft of the task that the path names. */
 evd_uuid evd_reconciliation_draft_id(const struct evd_call *call);

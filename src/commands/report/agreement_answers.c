@@ -1,5 +1,6 @@
 /* Agreement between the independent answers to each question of a form, aligned as for reconciliation. */
 #include "commands/report/agreement.h"
+#include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -51,8 +52,8 @@ static void read_session(struct evd_call *call, evd_uuid session, struct history
 
 /* The instances of a unit and the options of a split question are rated as one set. */
 static void rate(struct evd_rating *rating, const struct evd_compared *row, const struct evd_answer_value *value,
-                 bool is_element) {
-    struct evd_sha256 digest = evd_answer_digest(value, EVD_TEXT(""));
+                 bool is_element, struct evd_arena *arena) {
+    struct evd_sha256 digest = evd_value_digest(row->question, value, arena);
     for (size_t i = 0; i < sizeof rating->category.bytes; i++)
         rating->category.bytes[i] ^= is_element ? row->context.bytes[i] : digest.bytes[i];
     if (row->question->kind.value == EVD_QUESTION_CHOICE) rating->name = evd_text_cut(value->text, EVD_LIMIT_ID_BYTES);
@@ -94,7 +95,7 @@ static void count_rows(struct evd_call *call, evd_uuid study, const struct evd_c
             evd_uuid_map_put(&by_context, context, item);
         }
         for (size_t i = 0; i < comparison->candidate_count; i++)
-            if (row->answers[i] != NULL) rate(&item->ratings[i], row, row->answers[i]->value, is_element);
+            if (row->answers[i] != NULL) rate(&item->ratings[i], row, row->answers[i]->value, is_element, arena);
     }
     ((struct evd_agreement_walk *)call->parts.state)->comparisons++;
     for (size_t i = 0; i < count; i++)

@@ -14,6 +14,9 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     session->author = read->author;
     session->route_stage = outcome->stage;
     if (read->admitted_under != NULL) session->admitted_under = read->admitted_under;
+    evd_session_note_repeat(session, outcome->kind == EVD_VERSION_WITHDRAW ||
+                                         session->pinned_form_version != outcome->form_version ||
+                                         evd_pins_changed(read->base_pins, outcome->pins) > 0);
     session->current_version = version_id;
     session->version_seq++;
     evd_conflicts_resolve(session, outcome->changes, evd_call_arena(call));
@@ -66,6 +69,7 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .exposures_declared = declared,
         .exposures_declared_so_far =
             declared && (read->base_version == NULL || read->base_version->exposures_declared_so_far),
+        .repeats = session->repeats,
         .saved_at = call->now_ms,
         .pack_count = outcome->pack_count};
     EVD_INSERT_RECORD(call, form_session_version, &version);

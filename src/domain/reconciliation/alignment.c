@@ -3,6 +3,7 @@
 #include "domain/forms/answer_private.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>
@@ -23,7 +24,7 @@ struct instance {
     struct evd_text folded_name;
     evd_uuid frame, key, id;             /* hashes of its parent and unit, and of those with its name */
     char text[EVD_UUID_TEXT_BYTES + 1];  /* `id`, which follows from the name alone until the instance is placed */
-    struct features references, answers; /* only where the name is ambiguous */
+    struct features references, answers; /* only where the name is ambiguous; a time point counts as a reference */
 };
 
 struct side {
@@ -44,7 +45,8 @@ struct aligner {
     const struct evd_resolution *resolution;
     struct evd_arena *arena;
     struct side *sides;
-    struct instance *instances; /* parents before their children */
+    struct instance *instances;       /* parents before their children */
+    struct evd_placement *placements; /* by instance */
     size_t count;
     struct pair_use *uses;      /* by pair, and a spare one for instances that no pair names */
     bool *unpaired;             /* by unpairing: it matched an instance */
@@ -87,6 +89,11 @@ static evd_uuid key_of(struct evd_text element) {
     return evd_uuid_derive("element", &element, 1);
 }
 
+evd_uuid evd_instance_origin(evd_uuid author, struct evd_text element) {
+    const struct evd_text parts[] = {evd_uuid_part(&author), element};
+    return evd_uuid_derive("instanceOrigin", parts, 2);
+}
+
 static bool is_instance(const struct evd_answer *answer) {
     return answer->value->kind == EVD_ANSWER_TEXT &&
            evd_answer_is_element(answer->question, answer->path, answer->path_count);
@@ -119,7 +126,7 @@ static void collect(struct aligner *aligner, struct side *side) {
                 .answer = answer,
                 .parent = owner,
                 .folded_name =
-                    (aligner->comparison->has_legacy_pairing ? fold_ascii : evd_name_folded)(name, aligner->arena)};
+                    (aligner->comparison->rules == EVD_RULES_0_2 ? fold_ascii : evd_name_folded)(name, aligner->arena)};
             evd_uuid_map_put(&side->instances, key_of(answer->path[answer->path_count - 1].element), instance);
             owner = instance;
         }
@@ -162,11 +169,41 @@ static evd_uuid made_id(const struct aligner *aligner, evd_uuid key, uint64_t or
     return evd_made_id("goldInstance", aligner->comparison->task, key, ordinal);
 }
 
+static size_t count_below(const struct instance *instance) {
+    const struct evd_answer *end = instance->side->answers + instance->side->candidate->count;
+    size_t count = 0;
+    while (instance->answer + count + 1 < end && is_within(instance->answer + count + 1, instance))
+        count++;
+    return count;
+}
+
+/* The answer directly in the instance whose question has this measure, or NULL. */
+static const struct evd_answer *find_measured(const struct aligner *aligner, const struct instance *instance,
+                                              enum evd_measure measure) {
+    size_t count = aligner->comparison->rules == EVD_RULES_CURRENT ? count_below(instance) : 0;
+    for (size_t i = 1; i <= count && instance->answer[i].path_count == instance->answer->path_count; i++) {
+        const struct evd_question *question =
+            evd_definition_question(aligner->comparison->definition, instance->answer[i].question);
+        if (question != NULL && question->measures.value == (int)measure) return &instance->answer[i];
+    }
+    return NULL;
+}
+
+/* The arm that a row of results refers to, if it lies further out and is therefore placed first. */
+static const struct instance *find_arm(const struct aligner *aligner, const struct instance *instance) {
+    const struct evd_answer *answer = find_measured(aligner, instance, EVD_MEASURE_ARM);
+    if (answer == NULL || answer->value->kind != EVD_ANSWER_TEXTS || answer->value->texts.count != 1) return NULL;
+    const struct instance *arm = evd_uuid_map_get(&instance->side->instances, key_of(answer->value->texts.items[0]));
+    return arm != NULL && arm->answer->path_count < instance->answer->path_count ? arm : NULL;
+}
+
 static void identify_by_name(const struct aligner *aligner, struct instance *instance) {
     struct evd_answer answer = renamed(instance->side, instance->answer, aligner->arena);
     instance->frame = evd_answer_context(answer.question, answer.path, answer.path_count - 1);
     const struct evd_text parts[] = {evd_uuid_part(&instance->frame), instance->folded_name};
     instance->key = evd_uuid_derive("instanceName", parts, 2);
+    const struct instance *arm = find_arm(aligner, instance);
+    if (arm != NULL) instance->key = evd_made_id("instanceArm", instance->key, arm->id, 0);
     set_id(instance, made_id(aligner, instance->key, 0));
 }
 
@@ -174,6 +211,11 @@ static void identify_by_name(const struct aligner *aligner, struct instance *ins
 static void place(struct aligner *aligner, struct instance *instance, evd_uuid id) {
     const struct evd_resolution *resolution = aligner->resolution;
     struct evd_text label = instance->side->candidate->label;
+    struct evd_placement *placement = &aligner->placements[instance - aligner->instances];
+    struct evd_text element = instance->answer->path[instance->answer->path_count - 1].element;
+    *placement = (struct evd_placement){.origin = evd_instance_origin(instance->side->candidate->author, element),
+                                        .label = label,
+                                        .ids[EVD_STEP_MATCHED] = id};
     size_t at = 0;
     for (size_t i = 0; i < resolution->unpaired.count; i++) {
         const struct evd_unpairing *unpairing = &resolution->unpaired.items[i];
@@ -182,6 +224,7 @@ static void place(struct aligner *aligner, struct instance *instance, evd_uuid i
         id = evd_uuid_derive("unpairedInstance", parts, 2);
         aligner->unpaired[i] = true;
     }
+    placement->ids[EVD_STEP_SEPARATED] = id;
     evd_uuid_map_put(&aligner->placed, id, instance);
     for (; at < resolution->pairs.count; at++) {
         const struct evd_instance_pair *pair = &resolution->pairs.items[at];
@@ -195,6 +238,7 @@ static void place(struct aligner *aligner, struct instance *instance, evd_uuid i
     use->frame = instance->frame;
     if (earlier != NULL) earlier->collides = use->collides = true;
     evd_uuid_map_put(&instance->side->taken, id, use);
+    placement->ids[EVD_STEP_PAIRED] = id;
     set_id(instance, id);
 }
 
@@ -214,24 +258,29 @@ static bool is_reference(const struct aligner *aligner, const struct evd_answer 
     return question != NULL && question->kind.value == EVD_QUESTION_REFERENCE;
 }
 
-static size_t count_below(const struct instance *instance) {
-    const struct evd_answer *end = instance->side->answers + instance->side->candidate->count;
-    size_t count = 0;
-    while (instance->answer + count + 1 < end && is_within(instance->answer + count + 1, instance))
-        count++;
-    return count;
+/* The digest of a time point ignores what that of a name does. */
+static struct evd_sha256 digest_of(const struct aligner *aligner, const struct evd_answer *answer, bool is_time) {
+    struct evd_answer_value value = *answer->value;
+    if (aligner->comparison->rules != EVD_RULES_CURRENT) return evd_answer_digest(&value, EVD_TEXT(""));
+    if (is_time && value.kind == EVD_ANSWER_TEXT)
+        value.text = evd_name_folded(evd_text_trim(value.text), aligner->arena);
+    return evd_value_digest(evd_definition_question(aligner->comparison->definition, answer->question), &value,
+                            aligner->arena);
 }
 
 static void describe(const struct aligner *aligner, struct instance *instance) {
     size_t count = count_below(instance);
+    const struct evd_answer *time_point = find_measured(aligner, instance, EVD_MEASURE_TIME);
     instance->references.items = EVD_NEW_ARRAY(aligner->arena, evd_uuid, count + 1);
     instance->answers.items = EVD_NEW_ARRAY(aligner->arena, evd_uuid, count + 1);
     for (size_t i = 1; i <= count; i++) {
         struct evd_answer answer = renamed(instance->side, instance->answer + i, aligner->arena);
         evd_uuid context = evd_answer_context(answer.question, answer.path, answer.path_count);
-        struct evd_sha256 digest = evd_answer_digest(answer.value, EVD_TEXT(""));
+        bool is_time = instance->answer + i == time_point;
+        struct evd_sha256 digest = digest_of(aligner, &answer, is_time);
         const struct evd_text parts[] = {evd_uuid_part(&context), {(const char *)digest.bytes, sizeof digest.bytes}};
-        struct features *features = is_reference(aligner, &answer) ? &instance->references : &instance->answers;
+        struct features *features =
+            is_time || is_reference(aligner, &answer) ? &instance->references : &instance->answers;
         evd_uuid hash = is_instance(&answer) ? context : evd_uuid_derive("feature", parts, 2);
         features->items[features->count++] = hash;
         add_hash(&features->sum, hash);
@@ -364,7 +413,7 @@ static enum round round_of(const struct aligner *aligner, struct group group) {
     bool has_namesakes = false;
     for (size_t i = 1; i < group.count; i++)
         has_namesakes |= group.items[i - 1]->side == group.items[i]->side;
-    if (!has_namesakes || aligner->comparison->has_legacy_pairing) return BY_NAME;
+    if (!has_namesakes || aligner->comparison->rules == EVD_RULES_0_2) return BY_NAME;
     for (size_t i = 0; i < group.count; i++)
         for (size_t at = count_below(group.items[i]); at > 0; at--)
             if (is_reference(aligner, group.items[i]->answer + at)) return BY_REFERENCES;
@@ -400,18 +449,22 @@ static bool place_level(struct aligner *aligner, size_t depth) {
     return has_deeper;
 }
 
-static void check_resolution(const struct aligner *aligner, struct evd_errors *errors) {
+static struct evd_alignment *alignment_of(const struct aligner *aligner, struct evd_answer **answers) {
     const struct evd_resolution *resolution = aligner->resolution;
-    for (size_t i = 0; i < resolution->unpaired.count; i++)
-        if (!aligner->unpaired[i])
-            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/unpaired/%zu", i),
-                                  EVD_ERROR_UNKNOWN_ELEMENT);
+    struct evd_alignment alignment = {.answers = answers,
+                                      .placements = aligner->placements,
+                                      .placement_count = aligner->count,
+                                      .valid_pairs = EVD_NEW_ARRAY(aligner->arena, bool, resolution->pairs.count + 1),
+                                      .valid_unpairings = aligner->unpaired};
+    evd_uuid_map_init(&alignment.by_origin, aligner->arena, aligner->count);
+    for (size_t i = 0; i < aligner->count; i++)
+        evd_uuid_map_put(&alignment.by_origin, aligner->placements[i].origin, &aligner->placements[i]);
     for (size_t i = 0; i < resolution->pairs.count; i++) {
         const struct instance *other = evd_uuid_map_get(&aligner->placed, resolution->pairs.items[i].same_as);
-        if (other == NULL || !evd_uuid_equal(other->frame, aligner->uses[i].frame) || aligner->uses[i].collides)
-            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/pairs/%zu", i),
-                                  EVD_ERROR_INVALID_PAIR);
+        alignment.valid_pairs[i] =
+            other != NULL && evd_uuid_equal(other->frame, aligner->uses[i].frame) && !aligner->uses[i].collides;
     }
+    return evd_arena_copy(aligner->arena, &alignment, sizeof alignment);
 }
 
 static size_t count_elements(const struct evd_comparison *comparison) {
@@ -424,15 +477,15 @@ static size_t count_elements(const struct evd_comparison *comparison) {
     return count;
 }
 
-struct evd_answer **evd_align(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
-                              struct evd_errors *errors) {
-    struct evd_arena *arena = errors->arena;
+const struct evd_alignment *evd_align(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                                      struct evd_arena *arena) {
     size_t elements = count_elements(comparison);
     struct aligner aligner = {.comparison = comparison,
                               .resolution = resolution,
                               .arena = arena,
                               .sides = EVD_NEW_ARRAY(arena, struct side, comparison->candidate_count),
                               .instances = EVD_NEW_ARRAY(arena, struct instance, elements + 1),
+                              .placements = EVD_NEW_ARRAY(arena, struct evd_placement, elements + 1),
                               .uses = EVD_NEW_ARRAY(arena, struct pair_use, resolution->pairs.count + 1),
                               .unpaired = EVD_NEW_ARRAY(arena, bool, resolution->unpaired.count + 1)};
     struct evd_answer **aligned = EVD_NEW_ARRAY(arena, struct evd_answer *, comparison->candidate_count);
@@ -449,6 +502,5 @@ struct evd_answer **evd_align(const struct evd_comparison *comparison, const str
         for (size_t at = 0; at < side->candidate->count; at++)
             aligned[i][at] = renamed(side, &side->answers[at], arena);
     }
-    check_resolution(&aligner, errors);
-    return aligned;
+    return alignment_of(&aligner, aligned);
 }

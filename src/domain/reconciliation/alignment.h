@@ -1,9 +1,9 @@
 /*
  * Lining up the candidates' unit instances. Pure.
  *
- * An instance's id is replaced by one derived from its parent and its name (NFC, case-folded, trimmed). Where a
- * candidate has several of one name, they are matched by what they refer to and then by their other answers. The
- * reviewers' own ids decide nothing.
+ * An instance's id is replaced by one derived from its parent, its name (NFC, case-folded, trimmed) and, for a row of
+ * results, its arm. Where a candidate has several such namesakes, they are matched by their time point and what they
+ * refer to, and then by their other answers. The reviewers' own ids decide nothing.
  */
 #ifndef EVIDENCED_SRC_DOMAIN_ALIGNMENT_H
 #define EVIDENCED_SRC_DOMAIN_ALIGNMENT_H
@@ -16,11 +16,28 @@ struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena);
 /** Order of answers: an instance sorts before everything below it. */
 int evd_answer_outermost_first(const void *a, const void *b);
 
-/**
- * Each candidate's answers, with options mapped and under the shared ids. The resolution's unpairings apply first, then
- * its pairs; invalid ones are noted. Uses the errors' arena.
- */
-struct evd_answer **evd_align(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
-                              struct evd_errors *errors);
+/* The resolution's unpairings apply to the matched ids, and its pairs after them. */
+enum evd_placement_step { EVD_STEP_MATCHED, EVD_STEP_SEPARATED, EVD_STEP_PAIRED, EVD_PLACEMENT_STEPS };
+
+/* One candidate's instance. */
+struct evd_placement {
+    evd_uuid origin;
+    struct evd_text label;
+    evd_uuid ids[EVD_PLACEMENT_STEPS]; /* after each step */
+};
+
+/** Identifies a reviewer's instance in all versions of their session. */
+evd_uuid evd_instance_origin(evd_uuid author, struct evd_text element);
+
+struct evd_alignment {
+    struct evd_answer **answers; /* by candidate, with options mapped and under the shared ids */
+    struct evd_placement *placements;
+    size_t placement_count;
+    struct evd_uuid_map by_origin;
+    bool *valid_pairs, *valid_unpairings; /* by entry of the resolution */
+};
+
+const struct evd_alignment *evd_align(const struct evd_comparison *comparison, const struct evd_resolution *resolution,
+                                      struct evd_arena *arena);
 
 #endif

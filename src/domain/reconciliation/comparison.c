@@ -4,8 +4,11 @@
 #include "domain/reconciliation/alignment.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/forms/form_change.h"
+#include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/records/keys.h"
+
+#include <assert.h>
 
 enum { LETTERS = 26 };
 
@@ -16,9 +19,10 @@ static evd_uuid context_of(const struct evd_answer *answer) {
     return evd_answer_context(answer->question, answer->path, answer->path_count);
 }
 
-static bool same_value(const struct evd_answer *a, const struct evd_answer *b) {
-    struct evd_sha256 left = evd_answer_digest(a->value, no_text), right = evd_answer_digest(b->value, no_text);
-    return memcmp(left.bytes, right.bytes, sizeof left.bytes) == 0;
+static bool same_value(const struct evd_comparison *comparison, const struct evd_compared *row,
+                       const struct evd_answer *answer, struct evd_arena *arena) {
+    const struct evd_question *question = comparison->rules == EVD_RULES_CURRENT ? row->question : NULL;
+    return answer != NULL && evd_values_agree(question, row->first->value, answer->value, arena);
 }
 
 /* Options that a later version of the form mapped or removed. */
@@ -92,16 +96,18 @@ static int by_order(const void *a, const void *b) {
     return evd_uuid_compare(((const struct evd_candidate *)a)->order, ((const struct evd_candidate *)b)->order);
 }
 
-static void label_candidates(struct evd_comparison *comparison, struct evd_errors *errors) {
-    struct evd_answer **aligned = evd_align(comparison, &no_resolution, errors);
+void evd_candidates_label(struct evd_comparison *comparison, struct evd_arena *arena) {
+    if (comparison->candidate_count == 0 || comparison->candidates[0].label.size_bytes > 0) return;
+    struct evd_arena_mark mark = evd_arena_mark(arena);
+    struct evd_answer **aligned = evd_align(comparison, &no_resolution, arena)->answers;
     struct evd_candidate *candidates = comparison->candidates;
     for (size_t i = 0; i < comparison->candidate_count; i++)
         candidates[i].order = content_hash(comparison->task, aligned[i], candidates[i].count);
+    evd_arena_rewind(arena, mark);
     qsort(candidates, comparison->candidate_count, sizeof *candidates, by_order);
     for (int i = 0; i < (int)comparison->candidate_count; i++)
-        candidates[i].label = i < LETTERS
-                                  ? evd_text_print(errors->arena, "%c", 'A' + i)
-                                  : evd_text_print(errors->arena, "%c%c", 'A' + i / LETTERS - 1, 'A' + i % LETTERS);
+        candidates[i].label = i < LETTERS ? evd_text_print(arena, "%c", 'A' + i)
+                                          : evd_text_print(arena, "%c%c", 'A' + i / LETTERS - 1, 'A' + i % LETTERS);
 }
 
 static int by_position(const void *a, const void *b) {
@@ -118,36 +124,86 @@ static void add_to_row(struct evd_comparison *comparison, struct evd_uuid_map *r
     struct evd_compared *row = evd_uuid_map_get(rows, context);
     if (row == NULL) {
         row = &comparison->rows[comparison->row_count++];
-        *row = (struct evd_compared){context, question, answer,
-                                     EVD_NEW_ARRAY(rows->arena, const struct evd_answer *, comparison->candidate_count),
-                                     true};
+        *row = (struct evd_compared){
+            .context = context,
+            .question = question,
+            .first = answer,
+            .answers = EVD_NEW_ARRAY(rows->arena, const struct evd_answer *, comparison->candidate_count)};
         evd_uuid_map_put(rows, context, row);
     }
     row->answers[candidate] = answer;
 }
 
+static void check_pairing(const struct evd_alignment *alignment, const struct evd_resolution *resolution,
+                          struct evd_errors *errors) {
+    for (size_t i = 0; i < resolution->unpaired.count; i++)
+        if (!alignment->valid_unpairings[i])
+            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/unpaired/%zu", i),
+                                  EVD_ERROR_UNKNOWN_ELEMENT);
+    for (size_t i = 0; i < resolution->pairs.count; i++)
+        if (!alignment->valid_pairs[i])
+            (void)evd_errors_note(errors, evd_text_print(errors->arena, "/resolution/pairs/%zu", i),
+                                  EVD_ERROR_INVALID_PAIR);
+}
+
+static void find_agreement(const struct evd_comparison *comparison, struct evd_compared *row, struct evd_arena *arena) {
+    row->value = row->first->value;
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        if (!same_value(comparison, row, row->answers[i], arena)) return;
+        row->value = evd_value_more_precise(row->value, row->answers[i]->value);
+    }
+    row->agreed = removed_option(comparison, row->first).size_bytes == 0;
+}
+
 void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution,
                  struct evd_errors *errors) {
+    struct evd_arena *arena = errors->arena;
     size_t total = 1, earlier_errors = errors->total;
-    struct evd_uuid_map rows;
     comparison->row_count = 0;
     if (comparison->candidate_count == 0) return;
-    label_candidates(comparison, errors);
-    struct evd_answer **aligned = evd_align(comparison, resolution == NULL ? &no_resolution : resolution, errors);
-    if (errors->total > earlier_errors) aligned = evd_align(comparison, &no_resolution, errors);
+    if (resolution == NULL) resolution = &no_resolution;
+    evd_candidates_label(comparison, arena);
+    comparison->alignment = evd_align(comparison, resolution, arena);
+    check_pairing(comparison->alignment, resolution, errors);
+    if (errors->total > earlier_errors) comparison->alignment = evd_align(comparison, &no_resolution, arena);
     for (size_t i = 0; i < comparison->candidate_count; i++)
         total += comparison->candidates[i].count;
-    comparison->rows = EVD_NEW_ARRAY(errors->arena, struct evd_compared, total);
-    evd_uuid_map_init(&rows, errors->arena, total);
+    comparison->rows = EVD_NEW_ARRAY(arena, struct evd_compared, total);
+    evd_uuid_map_init(&comparison->by_context, arena, total);
     for (size_t i = 0; i < comparison->candidate_count; i++)
         for (size_t at = 0; at < comparison->candidates[i].count; at++)
-            add_to_row(comparison, &rows, i, &aligned[i][at]);
-    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
-        for (size_t i = 0; i < comparison->candidate_count; i++)
-            row->agreed = row->agreed && row->answers[i] != NULL && same_value(row->first, row->answers[i]);
-    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++)
-        row->agreed = row->agreed && removed_option(comparison, row->first).size_bytes == 0;
+            add_to_row(comparison, &comparison->by_context, i, &comparison->alignment->answers[i][at]);
     qsort(comparison->rows, comparison->row_count, sizeof *comparison->rows, by_position);
+    for (struct evd_compared *row = comparison->rows; row < comparison->rows + comparison->row_count; row++) {
+        evd_uuid_map_put(&comparison->by_context, row->context, row); /* sorting moved it */
+        find_agreement(comparison, row, arena);
+    }
+}
+
+const struct evd_compared *evd_comparison_find(const struct evd_comparison *comparison, evd_uuid context) {
+    return comparison->row_count == 0 ? NULL : evd_uuid_map_get(&comparison->by_context, context);
+}
+
+const struct evd_candidate *evd_comparison_candidate(const struct evd_comparison *comparison, evd_uuid author) {
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        if (evd_uuid_equal(comparison->candidates[i].author, author)) return &comparison->candidates[i];
+    return NULL;
+}
+
+const struct evd_compared *evd_comparison_find_own(const struct evd_comparison *comparison, evd_uuid author,
+                                                   const struct evd_annotation_revision *revision) {
+    struct evd_path_step path[EVD_LIMIT_QUESTION_DEPTH] = {0};
+    char ids[EVD_LIMIT_QUESTION_DEPTH][EVD_UUID_TEXT_BYTES + 1];
+    assert(comparison->alignment != NULL && revision->path.count <= EVD_LIMIT_QUESTION_DEPTH);
+    for (size_t i = 0; i < revision->path.count; i++) {
+        path[i] = revision->path.items[i];
+        const struct evd_placement *placement =
+            evd_uuid_map_get(&comparison->alignment->by_origin, evd_instance_origin(author, path[i].element));
+        if (placement == NULL) continue;
+        evd_uuid_format(placement->ids[EVD_STEP_PAIRED], ids[i]);
+        path[i].element = evd_text_from(ids[i]);
+    }
+    return evd_comparison_find(comparison, evd_answer_context(revision->question, path, revision->path.count));
 }
 
 /* Resolving. */
@@ -226,9 +282,11 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
     for (size_t i = 0; i < comparison->row_count; i++) {
         const struct evd_compared *row = &comparison->rows[i];
         const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
-        if (own != NULL && row->agreed && same_value(own, row->first)) gold->origins[own - gold->answers] = origin;
+        if (own != NULL && row->agreed && same_value(comparison, row, own, arena))
+            gold->origins[own - gold->answers] = origin;
         if (own != NULL || below[i] || evd_uuid_map_get(&withdrawn, row->context) != NULL) continue;
         if (row->agreed && merge_notes(row, comparison->candidate_count, arena, &answers[i].notes)) {
+            answers[i].value = row->value;
             answers[i].quotes = merge_quotes(row, comparison->candidate_count, arena);
             gold->origins[gold->count] = origin;
             gold->answers[gold->count++] = answers[i];

@@ -35,6 +35,27 @@ static const struct evd_form_summary *sessions_of(const struct evd_study *study,
     return sessions == NULL ? &none : sessions;
 }
 
+void evd_session_note_repeat(struct evd_form_session *session, bool is_changed) {
+    if (is_changed) {
+        session->repeats = evd_uuid_nil();
+        session->repeats_seq = 0;
+    } else if (session->repeats_seq == 0 && session->state.value == EVD_SESSION_COMPLETED) {
+        session->repeats = session->current_version;
+        session->repeats_seq = session->version_seq;
+    }
+}
+
+bool evd_task_draft_is_current(const struct evd_gold_task *task, const struct evd_reconciliation_draft *draft) {
+    return draft != NULL && draft->resolution != NULL && evd_uuid_equal(draft->base_version, task->saved);
+}
+
+bool evd_task_has_revised_session(const struct evd_study *study, evd_uuid form) {
+    const struct evd_form_summary *sessions = sessions_of(study, form);
+    for (size_t i = 0; i < sessions->members.count; i++)
+        if (sessions->members.items[i].version_seq > 1) return true;
+    return false;
+}
+
 evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form) {
     const struct evd_form_summary *sessions = sessions_of(study, form);
     evd_uuid fingerprint = form;
@@ -42,7 +63,8 @@ evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form) {
         const struct evd_summary_member *member = &sessions->members.items[i];
         if (!evd_standing_qualifies((enum evd_standing)member->standing.value)) continue;
         const struct evd_session_link *link = evd_study_session_link(study, form, member->reviewer);
-        fingerprint = evd_made_id("taskInputs", fingerprint, member->reviewer, (uint64_t)member->version_seq);
+        int64_t seq = member->repeats_seq > 0 ? member->repeats_seq : member->version_seq;
+        fingerprint = evd_made_id("taskInputs", fingerprint, member->reviewer, (uint64_t)seq);
         if (link != NULL) fingerprint = evd_made_id("taskInputs", fingerprint, link->study, 0);
     }
     return fingerprint;

@@ -11,6 +11,7 @@ static struct evd_summary_member member_of(const struct evd_form *form, const st
                                        .state = session->state,
                                        .standing = evd_name_of(standing),
                                        .version_seq = session->version_seq,
+                                       .repeats_seq = session->repeats_seq,
                                        .route_stage = session->route_stage,
                                        .admitted_under = session->admitted_under};
 }

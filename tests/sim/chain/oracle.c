@@ -119,7 +119,8 @@ static struct evd_uuids add_sessions(struct expected *expected, struct chain *ch
         if (!is_completed || treatment == NEEDS_UPDATING) expected->unfinished[who] |= bit;
         if (is_completed && treatment != KEEP) expected->discounted[who] |= bit;
         if (is_completed && treatment == KEEP)
-            EVD_LIST_PUT(&chain->arena, candidates, NULL, &session->current_version);
+            EVD_LIST_PUT(&chain->arena, candidates, NULL,
+                         session->repeats_seq > 0 ? &session->repeats : &session->current_version);
         else
             expected->awaited[who] |= bit;
     }

@@ -45,7 +45,7 @@ export class ResolutionDraft {
 
   constructor({ task, stored, inputEtag, store, name, timers }: Options) {
     this.task = task;
-    this.resolution = this.#stored = stored;
+    this.resolution = this.#stored = { ...stored, inputEtag };
     this.#inputEtag = inputEtag;
     this.#unsent = new BrowserCopy(store, name);
     this.#setAside = new BrowserCopy(store, `${name} set aside`);
@@ -75,7 +75,7 @@ export class ResolutionDraft {
     if (fingerprint(left.resolution) === stored) {
       this.#unsent.remove();
     } else if (left.inputEtag === this.#inputEtag && left.bases.includes(stored)) {
-      this.set(left.resolution);
+      this.set({ inputEtag: left.inputEtag, ...left.resolution });
       await this.flush();
       return !this.error;
     } else {

@@ -13,23 +13,49 @@ export const candidateLabel = (index: number): string =>
 export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
   new Set([...answers, ...(withdrawn ?? [])].map(keyOf));
 
+/** The rows that are still to decide: differences without a choice, and choices made before a correction. */
+export function openKeys(rows: Row[], resolution: Resolution): Set<string> {
+  const decided = decidedKeys(resolution);
+  const confirmed = new Set(resolution.confirmed?.map(keyOf));
+  const isOpen = (row: Row) => (decided.has(keyOf(row)) ? row.changed && !confirmed.has(keyOf(row)) : !row.agreed);
+  return new Set(rows.filter(isOpen).map(keyOf));
+}
+
+/** What the candidate had answered when the row's choice was made, if that is known and has changed. */
+export function previousValue(row: Row, candidate: string): { value?: Value } | undefined {
+  const [before, now] = [row.previous, row.values].map(
+    (answers) => answers?.find((answer) => answer.candidate === candidate)?.value,
+  );
+  return row.previous && JSON.stringify(before) !== JSON.stringify(now) ? { value: before } : undefined;
+}
+
+/** Matches no comparison, so the server marks the choices for checking. */
+const UNKNOWN_INPUTS = 'ffffffff-ffff-8fff-bfff-ffffffffffff';
+
+/** An earlier draft, to be sent in place of the current one. */
+export const restored = (earlier: Resolution): Resolution => ({
+  ...earlier,
+  inputEtag: earlier.inputEtag ?? UNKNOWN_INPUTS,
+});
+
 /** Equal for resolutions that say the same, whichever members the server added or left out. */
-export const fingerprint = ({ answers, withdrawn, pairs, unpaired }: Resolution): string =>
+export const fingerprint = ({ answers, withdrawn, pairs, unpaired, confirmed }: Resolution): string =>
   JSON.stringify([
     answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null, answer.quotes ?? []]),
     withdrawn?.map(keyOf) ?? [],
     pairs?.map(({ instance, sameAs }) => [instance, sameAs]) ?? [],
     unpaired?.map(({ instance, candidate }) => [instance, candidate]) ?? [],
+    ...(confirmed?.map(keyOf) ?? []),
   ]);
 
 export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
   const decided = decidedKeys(resolution);
   const agreed = rows
     .filter((row) => row.agreed && !decided.has(keyOf(row)))
-    .map(({ question, path, values }) => ({
+    .map(({ question, path, values, agreedValue }) => ({
       question,
       path,
-      value: values[0]!.value,
+      value: agreedValue ?? values[0]!.value,
       notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null,
       quotes: mergeQuotes(values.map(({ quotes }) => quotes ?? [])),
     }));
@@ -50,7 +76,23 @@ export function choose(
     withdrawn = resolution.withdrawn?.filter(others) ?? [];
   if (value === undefined) withdrawn.push({ question, path });
   else answers.push({ question, path, value, notes, quotes, baseRevision: null });
-  return { ...resolution, answers, withdrawn };
+  const confirmed = [...(resolution.confirmed?.filter(others) ?? []), { question, path }];
+  return { ...resolution, answers, withdrawn, confirmed };
+}
+
+/** Makes the row's instance the other's, under the other's name. */
+export function pair(resolution: Resolution, row: Row, other: Row): Resolution {
+  const [instance, sameAs] = [elementOf(row)!, elementOf(other)!];
+  // Left in place, these choices would publish the instance a second time.
+  const isOutside = ({ path }: Place) => !path?.some(({ element }) => element === instance);
+  const paired = {
+    ...resolution,
+    answers: resolution.answers.filter(isOutside),
+    withdrawn: resolution.withdrawn?.filter(isOutside),
+    pairs: [...(resolution.pairs ?? []), { instance, sameAs }],
+  };
+  const name = resolution.answers.find((answer) => keyOf(answer) === keyOf(other)) ?? other.values[0]!;
+  return choose(paired, other, name.value, name.notes, name.quotes);
 }
 
 /** Takes a candidate's instance out of the row: by undoing the pairs that put it there, if there are any. */
@@ -70,5 +112,6 @@ export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTre
     ...resolution,
     answers: resolution.answers.filter(asked),
     withdrawn: [...(resolution.withdrawn?.filter(asked) ?? []), ...hidden],
+    confirmed: [...(resolution.confirmed?.filter(asked) ?? []), ...hidden],
   };
 }

@@ -7,8 +7,25 @@
 #ifndef EVIDENCED_DOMAIN_COMPARISON_H
 #define EVIDENCED_DOMAIN_COMPARISON_H
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/forms/answer.h"
 #include "evidenced/domain/forms/form_history.h"
+
+/* What an earlier release stored is read under its rules, because they decide the instance ids. */
+enum evd_comparison_rules {
+    EVD_RULES_CURRENT,
+    EVD_RULES_0_3, /* decimals are texts, and measures play no part in lining up */
+    EVD_RULES_0_2, /* also: only ASCII case is ignored, and namesakes pair by id */
+};
+
+static inline enum evd_comparison_rules evd_basis_rules(const struct evd_resolution_basis *basis) {
+    return basis->by_value ? EVD_RULES_CURRENT : EVD_RULES_0_3;
+}
+
+static inline enum evd_comparison_rules evd_gold_rules(const struct evd_gold_snapshot *gold) {
+    if (gold->by_value) return EVD_RULES_CURRENT;
+    return gold->mapped_seq == 0 ? EVD_RULES_0_2 : EVD_RULES_0_3;
+}
 
 struct evd_candidate {
     evd_uuid author;
@@ -26,6 +43,7 @@ struct evd_compared {
     const struct evd_answer *first;
     const struct evd_answer **answers; /* by candidate; NULL: not answered */
     bool agreed;                       /* all gave the same value, and gold may take it; notes and quotes may differ */
+    const struct evd_answer_value *value; /* if agreed: its most precise spelling */
 };
 
 struct evd_comparison {
@@ -34,13 +52,15 @@ struct evd_comparison {
     const struct evd_definition *pinned;     /* the newest among the candidates */
     const struct evd_definition *published;  /* gold may take only its options; NULL: those of `definition` */
     struct evd_form_history history;
-    int64_t mapped_seq;      /* options are mapped up to this form version */
-    bool has_legacy_pairing; /* for gold of 0.2.0: only ASCII case is ignored, and namesakes pair by id */
+    int64_t mapped_seq; /* options are mapped up to this form version */
+    enum evd_comparison_rules rules;
     struct evd_candidate *candidates;
     size_t candidate_count;
     /* Set by evd_compare. */
     struct evd_compared *rows; /* by path, then in the form's order */
     size_t row_count;
+    struct evd_uuid_map by_context;
+    const struct evd_alignment *alignment;
 };
 
 /** One of the candidate's answers, with its options mapped. */
@@ -57,6 +77,19 @@ const struct evd_definition *evd_comparison_definition(const struct evd_comparis
  * arena.
  */
 void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution, struct evd_errors *errors);
+
+/** The first step of evd_compare. Does nothing if the candidates have labels. */
+void evd_candidates_label(struct evd_comparison *comparison, struct evd_arena *arena);
+
+/** The row of a context, or NULL. */
+const struct evd_compared *evd_comparison_find(const struct evd_comparison *comparison, evd_uuid context);
+
+/** The author's candidate, or NULL. */
+const struct evd_candidate *evd_comparison_candidate(const struct evd_comparison *comparison, evd_uuid author);
+
+/** The row that shows one of a candidate's own answers, or NULL. */
+const struct evd_compared *evd_comparison_find_own(const struct evd_comparison *comparison, evd_uuid author,
+                                                   const struct evd_annotation_revision *revision);
 
 /* Parallel arrays. */
 struct evd_gold_answers {

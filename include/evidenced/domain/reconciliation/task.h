@@ -16,7 +16,26 @@ const struct evd_gold_task *evd_task_find(const struct evd_study *study, evd_uui
 /** The task of a mutable study, added if need be. Valid until the next call for that study. */
 struct evd_gold_task *evd_task_change(struct evd_study *study, evd_uuid form, struct evd_arena *arena);
 
-/** Changes whenever a qualifying session does. Can be guessed from reviewer ids, so it is never shown. */
+/** Update which Complete a session repeats, before its head moves on to the next version. */
+void evd_session_note_repeat(struct evd_form_session *session, bool is_changed);
+
+/** A version that only repeats an earlier Complete is the same candidate as that one. */
+static inline evd_uuid evd_candidate_version(evd_uuid version, evd_uuid repeats) {
+    return evd_uuid_is_nil(repeats) ? version : repeats;
+}
+
+/** The comparison that the editor was given. It has no stale choices. */
+static inline struct evd_resolution_basis evd_task_basis(const struct evd_gold_task *task) {
+    return (struct evd_resolution_basis){.inputs = task->inputs, .by_value = task->inputs_since > 0};
+}
+
+/** Does the draft (may be NULL) continue the task's last Save? */
+bool evd_task_draft_is_current(const struct evd_gold_task *task, const struct evd_reconciliation_draft *draft);
+
+/** Has any session of the form more than one version? */
+bool evd_task_has_revised_session(const struct evd_study *study, evd_uuid form);
+
+/** Changes whenever a candidate does. Can be guessed from reviewer ids, so it is never shown. */
 evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form);
 
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form);

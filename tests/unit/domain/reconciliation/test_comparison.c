@@ -1,6 +1,6 @@
 #include "../forms.h"
 #include "evidenced/domain/forms/definition.h"
-#include "evidenced/domain/reconciliation/comparison.h"
+#include "evidenced/domain/reconciliation/rebase.h"
 
 static const char outcomes[] =
     "[{'id':'arm','kind':'unit'},{'id':'outcome','kind':'unit'},"
@@ -103,7 +103,7 @@ END_TEST
 START_TEST(gold_of_the_release_is_checked_under_its_pairing_by_id) {
     begin();
     struct evd_comparison comparison = comparison_of(outcomes, pairings[5].first, pairings[5].second);
-    comparison.has_legacy_pairing = true;
+    comparison.rules = EVD_RULES_0_2;
     ck_assert_str_eq(numbers_of(&comparison, NULL), "5:7 5:7");
     end();
 }
@@ -128,6 +128,97 @@ START_TEST(an_unpaired_instance_stands_alone_and_can_be_paired_again) {
     resolution.pairs.count = 0;
     unpairing.candidate = EVD_TEXT("C");
     ck_assert_str_eq(numbers_of(&comparison, &resolution), "/resolution/unpaired/0 unknownElement");
+    end();
+}
+END_TEST
+
+START_TEST(results_pair_by_time_point_and_never_across_arms) {
+    static const char measured[] =
+        "[{'id':'arm','kind':'unit'},{'id':'outcome','kind':'unit'},{'id':'mean','kind':'integer','unit':'outcome'},"
+        "{'id':'at','kind':'text','unit':'outcome','measures':'time'},{'id':'row','kind':'unit','unit':'outcome'},"
+        "{'id':'in','kind':'reference','unit':'row','target':'arm','measures':'arm'},"
+        "{'id':'n','kind':'integer','unit':'row'}]";
+    begin();
+    struct evd_comparison times =
+        comparison_of(measured, "{" PAIN(1, 5) ",'outcome=1/at':'Week 4'," PAIN(2, 7) ",'outcome=2/at':'Week 8'}",
+                      "{" PAIN(1, 7) ",'outcome=1/at':'week 4'," PAIN(2, 5) ",'outcome=2/at':'week 8'}");
+    ck_assert_str_eq(numbers_of(&times, NULL), "5:7 5:7");
+#define ROW(arm)                                                                                                       \
+    "{" ARMS "'outcome=3':'P','outcome=3/row=4':'R','outcome=3/row=4/n':9,'outcome=3/row=4/in':['" #arm "']}"
+    struct evd_comparison same = comparison_of(measured, ROW(1), ROW(1));
+    struct evd_comparison different = comparison_of(measured, ROW(1), ROW(2));
+    ck_assert_str_eq(numbers_of(&same, NULL), "9:9");
+    ck_assert_str_eq(numbers_of(&different, NULL), "0:9 0:9");
+    end();
+}
+END_TEST
+
+START_TEST(equal_numbers_agree_and_gold_takes_the_more_precise) {
+    static const struct {
+        const char *short_form, *long_form;
+        bool agrees;
+    } cases[] = {
+        {"{'d':'1.5'}", "{'d':'1.50'}", true},
+        {"{'d':'-0'}", "{'d':'0.0'}", true},
+        {"{'d':'0010'}", "{'d':'10.0'}", true},
+        {"{'d':'1'}", "{'d':'10'}", false},
+        {"{'t':'1.5'}", "{'t':'1.50'}", false},
+        {"{'s':[{'time':'1','average':'2'}]}", "{'s':[{'time':'1','average':'2.0'}]}", true},
+        {"{'s':[{'time':'1','average':'2'}]}", "{'s':[{'time':'1','average':'2','error':'0'}]}", false},
+    };
+    begin();
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_comparison comparison =
+            comparison_of("[{'id':'d','kind':'decimal'},{'id':'t','kind':'text'},{'id':'s','kind':'series'}]",
+                          cases[i].short_form, cases[i].long_form);
+        const struct evd_answer_value *precise = &comparison.candidates[1].revisions[0]->value;
+        struct evd_errors errors;
+        evd_errors_init(&errors, &arena);
+        evd_compare(&comparison, NULL, &errors);
+        struct evd_gold_answers gold = evd_resolve(&comparison, NULL, true, &errors);
+        ck_assert_uint_eq(gold.count, cases[i].agrees);
+        ck_assert(gold.count == 0 || evd_answer_value_equal(gold.answers[0].value, precise));
+    }
+    end();
+}
+END_TEST
+
+static struct evd_comparison authored(const char *first, const char *second) {
+    struct evd_comparison comparison = comparison_of(outcomes, first, second);
+    comparison.candidates[1].author.bytes[0] = 1;
+    return comparison;
+}
+
+START_TEST(an_unpairing_follows_its_reviewer_when_labels_change) {
+    begin();
+    for (int mean = 8; mean < 16; mean++) {
+        struct evd_comparison before = authored("{" PAIN(1, 5) "}", "{" PAIN(2, 7) "}");
+        struct evd_comparison after = authored(
+            "{" PAIN(1, 5) "}", evd_text_print(&arena, "{'outcome=2':'Pain','outcome=2/mean':%d}", mean).bytes);
+        ck_assert_str_eq(numbers_of(&before, NULL), "5:7");
+        struct evd_unpairing unpairing = {.candidate = EVD_TEXT("B")};
+        ck_assert(evd_uuid_parse(before.rows[0].first->path[0].element, &unpairing.instance));
+        const struct evd_based_resolution stored = {.resolution.unpaired = {&unpairing, 1}};
+        struct evd_resolution carried = evd_resolution_rebase(&stored, false, &before, &after, &arena).resolution;
+        ck_assert_uint_eq(carried.unpaired.count, 1);
+        ck_assert(evd_text_equal(carried.unpaired.items[0].candidate,
+                                 evd_comparison_candidate(&after, before.candidates[1].author)->label));
+    }
+    end();
+}
+END_TEST
+
+START_TEST(gold_is_contradicted_also_in_a_renamed_instance) {
+    static const char renamed[] = "{'outcome=1':'Ache','outcome=1/mean':44}";
+    begin();
+    struct evd_comparison before = authored("{" PAIN(1, 40) "}", "{" PAIN(1, 44) "}"),
+                          after = authored(renamed, renamed);
+    ck_assert_str_eq(numbers_of(&before, NULL), "40:44");
+    const char *id = before.rows[0].first->path[0].element.bytes;
+    struct evd_candidate gold = candidate_of(evd_text_print(&arena, "{'outcome=%s/mean':40}", id).bytes);
+    struct evd_contradictions found = evd_gold_contradictions(&gold, NULL, &before, &after, &arena);
+    ck_assert_uint_eq(found.count, 1);
+    ck_assert_int_eq(found.items[0].agreed->integer, 44);
     end();
 }
 END_TEST
@@ -173,4 +264,6 @@ END_TEST
 EVD_TEST_MAIN("domain: comparison", instances_pair_by_name_then_by_reference_then_by_answers,
               gold_of_the_release_is_checked_under_its_pairing_by_id,
               an_unpaired_instance_stands_alone_and_can_be_paired_again,
+              results_pair_by_time_point_and_never_across_arms, equal_numbers_agree_and_gold_takes_the_more_precise,
+              an_unpairing_follows_its_reviewer_when_labels_change, gold_is_contradicted_also_in_a_renamed_instance,
               options_are_mapped_and_gold_takes_no_removed_one)

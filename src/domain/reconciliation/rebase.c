@@ -1,0 +1,246 @@
+#include "evidenced/domain/reconciliation/rebase.h"
+
+#include "domain/reconciliation/pairing.h"
+#include "evidenced/domain/reconciliation/equality.h"
+#include "evidenced/domain/sessions/session_size.h"
+
+#include <assert.h>
+
+/* Earlier values are stored with the draft, up to this size in all. Further stale choices have none. */
+enum { PREVIOUS_BYTES = 1 << 20, VALUE_OVERHEAD_BYTES = 64 };
+
+struct rebase {
+    const struct evd_comparison *before, *after;
+    struct evd_arena *arena;
+    struct evd_uuid_map moves;  /* each instance's new id by its old one; nil: no candidate has it any more */
+    struct evd_uuid_map chosen; /* the carried choices, by their new context */
+    struct evd_based_resolution result;
+    size_t previous_bytes;
+};
+
+/* Instances that were lined up may part. The id then stays with those that kept it, or else follows the first. */
+static void find_moves(struct rebase *rebase) {
+    const struct evd_alignment *before = rebase->before->alignment, *after = rebase->after->alignment;
+    struct evd_uuid_map present;
+    evd_uuid_map_init(&present, rebase->arena, after->placement_count);
+    evd_uuid_map_init(&rebase->moves, rebase->arena, before->placement_count);
+    for (size_t i = 0; i < after->placement_count; i++)
+        evd_uuid_map_put(&present, after->placements[i].ids[EVD_STEP_PAIRED], &after->placements[i]);
+    for (size_t i = 0; i < before->placement_count; i++) {
+        evd_uuid id = before->placements[i].ids[EVD_STEP_PAIRED];
+        struct evd_placement *now = evd_uuid_map_get(&after->by_origin, before->placements[i].origin);
+        if (now != NULL &&
+            (evd_uuid_map_get(&rebase->moves, id) == NULL || evd_uuid_equal(now->ids[EVD_STEP_PAIRED], id)))
+            evd_uuid_map_put(&rebase->moves, id, &now->ids[EVD_STEP_PAIRED]);
+    }
+    for (size_t i = 0; i < before->placement_count; i++) {
+        evd_uuid *id = &before->placements[i].ids[EVD_STEP_PAIRED];
+        if (evd_uuid_map_get(&rebase->moves, *id) != NULL) continue;
+        bool was_entered_again = evd_uuid_map_get(&present, *id) != NULL;
+        evd_uuid_map_put(&rebase->moves, *id, was_entered_again ? id : EVD_NEW(rebase->arena, evd_uuid));
+    }
+}
+
+static struct rebase begin(struct evd_resolution resolution, struct evd_comparison *before,
+                           struct evd_comparison *after, struct evd_arena *arena) {
+    assert(before->candidate_count > 0 && after->candidate_count > 0);
+    struct rebase rebase = {.before = before,
+                            .after = after,
+                            .arena = arena,
+                            .result.resolution = evd_pairing_carry(resolution, before, after, arena)};
+    find_moves(&rebase);
+    return rebase;
+}
+
+/* False if the instance is gone. Options and the reconciler's own instances stay as they are. */
+static bool move_element(const struct rebase *rebase, struct evd_text *element) {
+    evd_uuid id;
+    const evd_uuid *moved = evd_uuid_parse(*element, &id) ? evd_uuid_map_get(&rebase->moves, id) : NULL;
+    if (moved == NULL || evd_uuid_equal(*moved, id)) return true;
+    if (evd_uuid_is_nil(*moved)) return false;
+    char *text = evd_arena_alloc(rebase->arena, EVD_UUID_TEXT_BYTES + 1);
+    evd_uuid_format(*moved, text);
+    *element = evd_text_from(text);
+    return true;
+}
+
+static struct evd_answer_value moved_value(const struct rebase *rebase, struct evd_answer_value value) {
+    if (value.kind != EVD_ANSWER_TEXTS || value.texts.count == 0) return value;
+    value.texts.items = evd_arena_copy(rebase->arena, value.texts.items, value.texts.count * sizeof *value.texts.items);
+    for (size_t i = 0; i < value.texts.count; i++)
+        (void)move_element(rebase, &value.texts.items[i]);
+    return value;
+}
+
+/* An answer under the new ids. */
+struct moved {
+    struct evd_answer_place place;
+    struct evd_answer_value value;
+    evd_uuid context, id;
+    const struct evd_compared *row;
+    bool is_gone;
+};
+
+static struct moved move_answer(const struct rebase *rebase, struct evd_answer answer) {
+    struct moved moved = {.place = {.question = answer.question, .path.count = answer.path_count},
+                          .value = moved_value(rebase, *answer.value)};
+    if (answer.path_count > 0)
+        moved.place.path.items = evd_arena_copy(rebase->arena, answer.path, answer.path_count * sizeof *answer.path);
+    for (size_t i = 0; i < answer.path_count; i++)
+        moved.is_gone |= !move_element(rebase, &moved.place.path.items[i].element);
+    answer.path = moved.place.path.items;
+    answer.value = &moved.value;
+    moved.context = evd_answer_context(answer.question, answer.path, answer.path_count);
+    moved.id = evd_choice_id(&answer);
+    moved.row = evd_comparison_find(rebase->after, moved.context);
+    return moved;
+}
+
+/* The values that the choice was made on: those in its row, unless it was stale already. */
+static struct evd_stale_choice previous_values(const struct rebase *rebase, const struct evd_choice *choice) {
+    const struct evd_compared *row = evd_comparison_find(rebase->before, choice->context);
+    size_t count = choice->stale != NULL ? choice->stale->previous.count : rebase->before->candidate_count;
+    struct evd_stale_choice stale = {.previous.items = EVD_NEW_ARRAY(rebase->arena, struct evd_authored_value, count)};
+    for (size_t i = 0; i < count; i++) {
+        struct evd_authored_value given;
+        if (choice->stale != NULL)
+            given = choice->stale->previous.items[i];
+        else if (row != NULL && row->answers[i] != NULL)
+            given = (struct evd_authored_value){.author = rebase->before->candidates[i].author,
+                                                .value = *row->answers[i]->value};
+        else
+            continue;
+        given.value = moved_value(rebase, given.value);
+        stale.previous.items[stale.previous.count++] = given;
+    }
+    return stale;
+}
+
+static bool row_holds(const struct rebase *rebase, const struct evd_compared *row, const struct evd_stale_choice *old) {
+    size_t answered = 0;
+    if (row == NULL) return old->previous.count == 0;
+    for (size_t i = 0; i < rebase->after->candidate_count; i++)
+        answered += row->answers[i] != NULL;
+    for (size_t i = 0; i < old->previous.count; i++) {
+        const struct evd_authored_value *given = &old->previous.items[i];
+        const struct evd_candidate *candidate = evd_comparison_candidate(rebase->after, given->author);
+        const struct evd_answer *now = candidate == NULL ? NULL : row->answers[candidate - rebase->after->candidates];
+        if (now == NULL || !evd_values_agree(row->question, now->value, &given->value, rebase->arena)) return false;
+    }
+    return answered == old->previous.count;
+}
+
+static bool follows_candidate(const struct evd_comparison *comparison, const struct evd_compared *row,
+                              const struct evd_answer_value *value, struct evd_arena *arena) {
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        if (row == NULL || row->answers[i] == NULL
+                ? value->kind == EVD_ANSWER_NONE
+                : evd_values_agree(row->question, row->answers[i]->value, value, arena))
+            return true;
+    return false;
+}
+
+static void add_stale(struct rebase *rebase, evd_uuid id, struct evd_stale_choice stale) {
+    for (size_t i = 0; i < stale.previous.count; i++)
+        rebase->previous_bytes +=
+            VALUE_OVERHEAD_BYTES + evd_answer_size_bytes(&(struct evd_answer){.value = &stale.previous.items[i].value});
+    if (rebase->previous_bytes > PREVIOUS_BYTES || stale.previous.count == 0) stale = (struct evd_stale_choice){0};
+    stale.choice = id;
+    rebase->result.basis.stale.items[rebase->result.basis.stale.count++] = stale;
+}
+
+static void check_carried(struct rebase *rebase, const struct evd_choice *choice, const struct moved *moved,
+                          bool is_unverified) {
+    struct evd_stale_choice old = previous_values(rebase, choice);
+    if (choice->stale != NULL || !row_holds(rebase, moved->row, &old)) {
+        add_stale(rebase, moved->id, old);
+        return;
+    }
+    /* A row shows no change when the candidate who left it unanswered has gone. */
+    const struct evd_compared *row = evd_comparison_find(rebase->before, choice->context);
+    bool was_deliberate =
+        !is_unverified && !follows_candidate(rebase->before, row, choice->answer.value, rebase->arena);
+    if (!was_deliberate && !follows_candidate(rebase->after, moved->row, &moved->value, rebase->arena))
+        add_stale(rebase, moved->id, (struct evd_stale_choice){0});
+}
+
+/* `given` is NULL for a withdrawal. False if the choice is dropped; of two that meet in one row, the first stays. */
+static bool carry(struct rebase *rebase, const struct evd_answer_change *given, struct moved *moved) {
+    struct evd_resolution *resolution = &rebase->result.resolution;
+    if (moved->is_gone || (given == NULL && moved->row == NULL)) return false;
+    if (evd_uuid_map_get(&rebase->chosen, moved->context) != NULL) return false;
+    evd_uuid_map_put(&rebase->chosen, moved->context, moved);
+    if (given == NULL) {
+        resolution->withdrawn.items[resolution->withdrawn.count++] = moved->place;
+        return true;
+    }
+    struct evd_answer_change *answer = &resolution->answers.items[resolution->answers.count++];
+    *answer = *given;
+    if (answer->path.count > 0) answer->path.items = moved->place.path.items;
+    answer->value = moved->value;
+    return true;
+}
+
+struct evd_based_resolution evd_resolution_rebase(const struct evd_based_resolution *stored, bool is_unverified,
+                                                  struct evd_comparison *before, struct evd_comparison *after,
+                                                  struct evd_arena *arena) {
+    const struct evd_resolution *old = &stored->resolution;
+    struct rebase rebase = begin(*old, before, after, arena);
+    struct evd_choices choices = evd_choices_of(stored, arena);
+    struct moved *moved = EVD_NEW_ARRAY(arena, struct moved, choices.count);
+    evd_uuid_map_init(&rebase.chosen, arena, choices.count);
+    rebase.result.resolution.answers.items = EVD_NEW_ARRAY(arena, struct evd_answer_change, old->answers.count);
+    if (old->withdrawn.items != NULL)
+        rebase.result.resolution.withdrawn.items = EVD_NEW_ARRAY(arena, struct evd_answer_place, old->withdrawn.count);
+    rebase.result.basis.stale.items = EVD_NEW_ARRAY(arena, struct evd_stale_choice, 2 * choices.count);
+    for (size_t i = 0; i < choices.count; i++) {
+        moved[i] = move_answer(&rebase, choices.items[i].answer);
+        if (carry(&rebase, i < old->answers.count ? &old->answers.items[i] : NULL, &moved[i]))
+            check_carried(&rebase, &choices.items[i], &moved[i], is_unverified);
+    }
+    /* A client may resend its own copy, with the choices that were dropped or moved here. */
+    for (size_t i = 0; i < choices.count; i++) {
+        const struct moved *there = evd_uuid_map_get(&rebase.chosen, choices.items[i].context);
+        if (there == NULL || !evd_uuid_equal(there->id, choices.items[i].id))
+            add_stale(&rebase, choices.items[i].id, (struct evd_stale_choice){0});
+    }
+    return rebase.result;
+}
+
+void evd_resolution_realign(const struct evd_based_resolution *stored, struct evd_based_resolution *next,
+                            struct evd_comparison *before, struct evd_comparison *after, struct evd_arena *arena) {
+    struct rebase rebase = {.before = before, .after = after, .arena = arena};
+    struct evd_resolution old = stored->resolution, now = next->resolution;
+    struct evd_choices choices = evd_choices_of(next, arena);
+    struct evd_uuid_map kept = evd_choices_by_id(evd_choices_of(stored, arena), arena);
+    evd_compare_pruned(before, &old, arena);
+    evd_compare_pruned(after, &now, arena);
+    evd_uuid_map_init(&rebase.moves, arena, 0);
+    rebase.result.basis.stale.items = EVD_NEW_ARRAY(arena, struct evd_stale_choice, choices.count);
+    for (const struct evd_choice *choice = choices.items; choice < choices.items + choices.count; choice++) {
+        const struct evd_compared *row = evd_comparison_find(after, choice->context);
+        struct evd_stale_choice previous = previous_values(&rebase, choice);
+        /* The reconciler had both names in view when pairing or separating them. */
+        bool is_name = row != NULL && row->question->kind.value == EVD_QUESTION_UNIT;
+        if (choice->stale != NULL ||
+            (evd_uuid_map_get(&kept, choice->id) != NULL && !is_name && !row_holds(&rebase, row, &previous)))
+            add_stale(&rebase, choice->id, previous);
+    }
+    next->basis.stale = rebase.result.basis.stale;
+}
+
+struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *gold,
+                                                  const struct evd_resolution *resolution,
+                                                  struct evd_comparison *before, struct evd_comparison *after,
+                                                  struct evd_arena *arena) {
+    struct rebase rebase = begin(resolution == NULL ? (struct evd_resolution){0} : *resolution, before, after, arena);
+    struct evd_contradictions found = {EVD_NEW_ARRAY(arena, struct evd_contradiction, gold->count), 0};
+    for (size_t i = 0; i < gold->count; i++) {
+        struct moved moved = move_answer(&rebase, evd_candidate_answer(after, gold, i, arena));
+        const struct evd_compared *row = moved.row;
+        if (row != NULL && row->agreed && !evd_values_agree(row->question, row->value, &moved.value, arena))
+            found.items[found.count++] =
+                (struct evd_contradiction){.question = row->question, .gold = gold->revisions[i], .agreed = row->value};
+    }
+    return found;
+}

@@ -1,0 +1,119 @@
+#include "evidenced/workflow/resolution.h"
+
+#include "evidenced/records/bson.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/tasks.h"
+
+#include <assert.h>
+
+struct comparisons {
+    struct evd_comparison before, after;
+    bool is_read;
+};
+
+static struct comparisons read_both(struct evd_call *call, const struct evd_form *form, struct evd_uuids before,
+                                    struct evd_uuids after) {
+    struct comparisons both = {.after = evd_comparison_read(call, form)};
+    if (before.count == 0 || after.count == 0 || evd_candidates_read(call, after, &both.after).code != EVD_OK)
+        return both;
+    both.before = both.after;
+    both.is_read = evd_candidates_read(call, before, &both.before).code == EVD_OK;
+    return both;
+}
+
+struct stored {
+    struct evd_based_resolution based;
+    bool exists;
+    bool is_unverified; /* releases before 0.4.0 stored no basis, and kept stale choices unmarked */
+};
+
+static struct stored read_stored(struct evd_call *call, struct evd_resolution_source source) {
+    evd_uuid form = source.form->base.id;
+    const struct evd_gold_task *task = evd_task_find(source.study, form);
+    const struct evd_reconciliation_version **saved =
+        EVD_NEW(evd_call_arena(call), const struct evd_reconciliation_version *);
+    bool has_draft = evd_task_draft_is_current(task, source.draft);
+    if (!has_draft) {
+        EVD_WANT(call, RECONCILIATION_VERSION, task->saved, saved);
+        evd_reader_fetch(call);
+        if (*saved == NULL) return (struct stored){0};
+    }
+    const struct evd_resolution_basis *basis = has_draft ? source.draft->basis : (*saved)->basis;
+    struct stored stored = {.based.resolution = *(has_draft ? source.draft->resolution : (*saved)->resolution),
+                            .exists = true,
+                            .is_unverified = basis == NULL && evd_task_has_revised_session(source.study, form)};
+    if (basis != NULL)
+        stored.based.basis = *basis;
+    else if (!has_draft)
+        stored.based.basis.inputs = (*saved)->inputs;
+    else
+        stored.based.basis.inputs = evd_task_inputs_at(call, source.study, source.form, source.draft->base.stamp);
+    return stored;
+}
+
+struct evd_based_resolution evd_resolution_read(struct evd_call *call, struct evd_resolution_source source,
+                                                struct evd_resolution_basis target) {
+    assert(target.stale.count == 0);
+    const struct evd_based_resolution empty = {.basis = target};
+    struct stored stored = read_stored(call, source);
+    struct evd_based_resolution based = stored.based;
+    if (!stored.exists) return empty;
+    if (!stored.is_unverified && based.basis.by_value == target.by_value &&
+        evd_uuids_match(based.basis.inputs, target.inputs))
+        return based;
+    struct comparisons both = read_both(call, source.form, based.basis.inputs, target.inputs);
+    based.resolution.inputs = evd_uuid_nil();
+    if (!both.is_read) return evd_resolution_replace(&empty, &based.resolution, true, evd_call_arena(call));
+    both.before.rules = evd_basis_rules(&based.basis);
+    both.after.rules = evd_basis_rules(&target);
+    based = evd_resolution_rebase(&based, stored.is_unverified, &both.before, &both.after, evd_call_arena(call));
+    target.stale = based.basis.stale;
+    based.basis = target;
+    return based;
+}
+
+static bool is_paired_alike(const struct evd_resolution *a, const struct evd_resolution *b, struct evd_arena *arena) {
+    const struct evd_resolution left = {.pairs = a->pairs, .unpaired = a->unpaired};
+    const struct evd_resolution right = {.pairs = b->pairs, .unpaired = b->unpaired};
+    return evd_bson_equal(&evd_type_resolution, &left, &right, arena);
+}
+
+struct evd_based_resolution evd_resolution_read_next(struct evd_call *call, struct evd_resolution_source source,
+                                                     struct evd_resolution_basis target,
+                                                     const struct evd_resolution *next, bool is_foreign) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_based_resolution stored = evd_resolution_read(call, source, target);
+    struct evd_based_resolution based = evd_resolution_replace(&stored, next, is_foreign, arena);
+    if (stored.resolution.answers.count + stored.resolution.withdrawn.count == 0 ||
+        is_paired_alike(&stored.resolution, next, arena))
+        return based;
+    struct comparisons both = read_both(call, source.form, target.inputs, target.inputs);
+    both.before.rules = both.after.rules = evd_basis_rules(&target);
+    if (both.is_read) evd_resolution_realign(&stored, &based, &both.before, &both.after, arena);
+    return based;
+}
+
+struct evd_contradictions evd_gold_contradictions_read(struct evd_call *call, const struct evd_study *study,
+                                                       const struct evd_form *form,
+                                                       const struct evd_gold_snapshot *gold) {
+    assert(evd_uuid_equal(gold->form, form->base.id));
+    struct evd_uuids inputs = evd_task_inputs_read(call, study, gold->form);
+    if (evd_uuid_is_nil(gold->saved) && evd_uuids_match(inputs, gold->inputs)) return (struct evd_contradictions){0};
+    const struct evd_reconciliation_version *saved;
+    struct evd_answers answers = {0};
+    EVD_WANT(call, RECONCILIATION_VERSION, gold->saved, &saved);
+    EVD_WANT(call, PIN_MAP, gold->base.id, &answers.map);
+    evd_reader_fetch(call);
+    evd_answers_read(call, &answers);
+    struct comparisons both = read_both(call, form, gold->inputs, inputs);
+    if (!both.is_read || !evd_answers_are_whole(&answers)) return (struct evd_contradictions){0};
+    both.before.rules = evd_gold_rules(gold);
+    both.before.mapped_seq = gold->mapped_seq;
+    const struct evd_candidate published = {
+        .form_version_seq = gold->mapped_seq > gold->form_version ? gold->mapped_seq : gold->form_version,
+        .revisions = answers.revisions,
+        .count = answers.pins.count};
+    return evd_gold_contradictions(&published, saved == NULL ? NULL : saved->resolution, &both.before, &both.after,
+                                   evd_call_arena(call));
+}
