@@ -114,7 +114,7 @@ static struct evd_answer_value number_of(struct evd_text text, bool is_integer, 
                 "\" is ambiguous. Write one number, without thousands separators and with a point before any decimals.",
                 EVD_TEXT_ARG(text));
     }
-    if (status == EVD_NUMBER_READ && is_integer && evd_text_to_i64(text, &integer))
+    if (status != EVD_NUMBER_INVALID && is_integer && evd_text_to_i64(text, &integer))
         return (struct evd_answer_value){.kind = EVD_ANSWER_INTEGER, .integer = integer};
     return (struct evd_answer_value){.kind = EVD_ANSWER_TEXT, .text = text};
 }
@@ -125,7 +125,10 @@ static struct evd_answer_value series_of(struct evd_cell cell, struct evd_errors
     for (size_t i = 0; i < list.count; i++) {
         points[i].time = number_of(next_part(&list.items[i], ' '), false, errors).text;
         points[i].average = number_of(next_part(&list.items[i], ' '), false, errors).text;
-        if (list.items[i].size_bytes > 0) points[i].error = number_of(list.items[i], false, errors).text;
+        struct evd_text rest = list.items[i];
+        if (rest.size_bytes == 0) continue;
+        /* Spaces separate a point's numbers, so they group no digits. */
+        points[i].error = memchr(rest.bytes, ' ', rest.size_bytes) != NULL ? rest : number_of(rest, false, errors).text;
     }
     return (struct evd_answer_value){.kind = list.count == 0 ? EVD_ANSWER_TEXTS : EVD_ANSWER_POINTS,
                                      .points = {points, list.count}};

@@ -98,7 +98,7 @@ static enum evd_number_status parse(const char *at, bool is_integer, struct numb
     if (is_mark(*at) && strspn(at + 1, DIGITS) > 0 && (groups == 0 || *at != separator))
         at = take_digits(at + 1, number);
     if (number->count == 0 || (groups > 0 && *at != '\0') || !take_exponent(at, number)) return EVD_NUMBER_INVALID;
-    return may_be_two ? EVD_NUMBER_AMBIGUOUS : EVD_NUMBER_READ;
+    return may_be_two ? EVD_NUMBER_SPACED : EVD_NUMBER_READ;
 }
 
 static struct evd_text format(const struct number *number, struct evd_arena *arena) {
@@ -120,11 +120,11 @@ enum evd_number_status evd_number_read(struct evd_text typed, bool is_integer, s
                                        struct evd_text *ret_number) {
     struct number number = {0};
     enum evd_number_status status = parse(classify(typed, arena), is_integer, &number);
-    if (status != EVD_NUMBER_READ) return status;
+    if (status != EVD_NUMBER_READ && status != EVD_NUMBER_SPACED) return status;
     struct evd_text text = format(&number, arena);
     /* A data frame with missing values writes its integers as 12.0. Three zeros might be thousands. */
     if (is_integer && number.count - number.point < 3) text = evd_decimal_shortest(text, arena);
     if (!evd_bound_is_valid(is_integer ? EVD_QUESTION_INTEGER : EVD_QUESTION_DECIMAL, text)) return EVD_NUMBER_INVALID;
     *ret_number = text;
-    return EVD_NUMBER_READ;
+    return status;
 }

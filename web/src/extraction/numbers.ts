@@ -63,10 +63,11 @@ export function readNumber(kind: NumberKind, typed: string): Reading {
   if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)) return readLoneMark(kind, sign + digits);
   const parts = (PLAIN.exec(digits) ?? GROUPED.exec(digits))?.groups;
   if (!parts) return notANumber(kind);
-  const number = sign + plain(parts);
+  const reading = checked(kind, sign + plain(parts));
   // `954 412` may be two cells. `12 000` cannot be, and `1 234,5` is the usual notation with a decimal comma.
-  if (/^\d+ [1-9][^,]*$/.test(digits)) return { problem: 'This may be several numbers. Is it one?', choices: [number] };
-  return checked(kind, number);
+  if (reading.number && /^\d+ [1-9][^,]*$/.test(digits))
+    return { problem: 'This may be several numbers. Is it one?', choices: [reading.number] };
+  return reading;
 }
 
 /** A hint while typing. The server compares exactly on Complete. */

@@ -8,9 +8,14 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/text.h"
 
-enum evd_number_status { EVD_NUMBER_READ, EVD_NUMBER_AMBIGUOUS, EVD_NUMBER_INVALID };
+enum evd_number_status {
+    EVD_NUMBER_READ,
+    EVD_NUMBER_SPACED, /* such as 954 412: one number only if the text is known to be one cell */
+    EVD_NUMBER_AMBIGUOUS,
+    EVD_NUMBER_INVALID,
+};
 
-/** On EVD_NUMBER_READ, *ret_number is a valid decimal or integer answer, with the decimal places that were typed. */
+/** If read or spaced, *ret_number is a valid decimal or integer answer, with the decimal places that were typed. */
 enum evd_number_status evd_number_read(struct evd_text typed, bool is_integer, struct evd_arena *arena,
                                        struct evd_text *ret_number);
 

@@ -16,8 +16,8 @@ static const char *dumped(const json_t *json) {
 static void check_number(const json_t *row, bool is_integer) {
     const char *text = text_in(row, "text"), *kind = is_integer ? "integer" : "decimal";
     struct evd_text read = EVD_TEXT("invalid");
-    if (evd_number_read(evd_text_from(text), is_integer, &arena, &read) == EVD_NUMBER_AMBIGUOUS)
-        read = EVD_TEXT("ambiguous");
+    enum evd_number_status status = evd_number_read(evd_text_from(text), is_integer, &arena, &read);
+    if (status == EVD_NUMBER_AMBIGUOUS || status == EVD_NUMBER_SPACED) read = EVD_TEXT("ambiguous");
     ck_assert_msg(evd_text_equal(read, evd_text_from(text_in(row, kind))), "%s %s: " EVD_TEXT_FMT, kind, text,
                   EVD_TEXT_ARG(read));
 }
