@@ -126,17 +126,13 @@ async function tryTemplate() {
   await click(page, 'Create the form');
   await page.getByRole('button', { name: '5. Participants with the event' }).click();
   assert.equal(await page.getByLabel('This question measures').inputValue(), 'events');
-  await click(page, 'Add to “Arms”');
-  await page.keyboard.type('Aspirin');
-  await click(page, 'Add to “Outcomes in this arm”');
-  await page.keyboard.type('Stroke\n12\n10');
-  await textbox(page, 'Time point').fill('1 year');
-  await sees(question(page, 'Stroke: Participants with the event'), 'more events (12) than participants (10)');
-  await click(page, 'Add to “Arms”');
-  await page.keyboard.type('Placebo');
-  await click(page, 'Add those entered elsewhere');
-  const copied = await question(page, 'Placebo').getByRole('table').getByRole('textbox').all();
-  assert.deepEqual(await Promise.all(copied.map(box => box.inputValue())), ['Stroke', '1 year', '', '']);
+  await textbox(page, 'Add an arm').fill('Aspirin');
+  await textbox(page, 'Add an outcome').pressSequentially('Stroke\n');
+  await textbox(page, 'Time point').pressSequentially('1 year\n12\n10');
+  await sees(question(page, 'Stroke, 1 year, Aspirin: Participants with the event'), 'more events (12) than participants (10)');
+  await textbox(page, 'Add an arm').fill('Placebo');
+  const boxes = await page.getByRole('table', { name: 'Stroke' }).getByRole('textbox').all();
+  assert.deepEqual(await Promise.all(boxes.map(box => box.inputValue())), ['1 year', '12', '10', '', '']);
   await audit(page, 'template');
 }
 

@@ -50,7 +50,8 @@ story('a quote survives reload, reconciliation and export', async () => {
   await click(participants, 'Add quote');
   await sees(participants, 'Select a passage in the PDF first.');
   const table = await select(page, 'Table 1');
-  for (const field of [participants, question(page, 'Exercises: Size')]) await field.getByRole('button', { name: 'Add quote' }).press('Enter');
+  await question(page, 'Exercises: Size').getByRole('textbox').focus();
+  for (const field of [question(page, 'Current cell'), participants]) await field.getByRole('button', { name: 'Add quote' }).press('Enter');
   for (const value of ['', '120']) await participants.getByRole('textbox').fill(value);
   await page.reload();
   await assertShows(page, participants.getByRole('button', { name: table }), 'Table 1');

@@ -10,6 +10,9 @@ import { UnsentVotes } from './screening/unsent-votes';
 import { Badge, Card, Empty, Loaded, Note, Page } from './ui/layout';
 import { useRead } from './ui/query';
 
+/** A paper and a form need the menu's room. */
+const WIDE_PAGES = /^(extract|reconcile)\//;
+
 const NotFound = () => (
   <Page title="Not found">
     <Card>
@@ -48,7 +51,7 @@ function Workspace({ name }: { name: string }) {
   const inbox = useInbox();
   useEffect(() => void inbox.reload(), [current]);
   return (
-    <div class="project">
+    <div class={`project ${match && WIDE_PAGES.test(match.route.path) ? 'wide' : ''}`}>
       <nav class={menuOpen ? 'open' : ''} aria-label="Project">
         <div class="row">
           <strong class="grow">{name}</strong>

@@ -23,7 +23,8 @@ test('an administrator who extracted allows consensus, separates instances, publ
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/conflicts?token=${ada.token}`);
   await Promise.all([page.waitForResponse('**/consensus'), page.getByText('Settle by consensus').click()]);
   await click(page, 'Compare');
-  await click(page, 'Separate reviewer B’s “Pain”');
+  await page.getByText('Change the pairing').click();
+  await page.getByRole('button', { name: /^Separate (your|reviewer B’s) “Pain”$/ }).click();
   await sees(page, '2 differences left');
   await click(page, 'Undo separating');
   await sees(page, 'No differences left');

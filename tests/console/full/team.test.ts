@@ -229,6 +229,7 @@ async function correctErrors() {
   await textbox(cleo, 'Number of participants').fill('625');
   await click(cleo, 'Save');
   await sees(cleo, /^Saved$/);
+  await click(cleo, 'Menu');
   await visit(cleo, 'My work');
   await sees(card(cleo, 'Unfinished forms'), TRIAL);
   await audit(cleo, 'work');
@@ -246,11 +247,10 @@ async function reconcile() {
   await pick('Number of participants', '648');
   await audit(ada, 'comparison');
   await click(ada, 'Same as “Education”');
-  await sees(ada, '3 differences left');
+  await sees(ada, '2 differences left');
   await click(ada, 'Publish');
   await question(ada, 'Population and setting').locator('.error').waitFor();
   await pick('Population and setting', POPULATION);
-  await pick('Study arms', 'Education');
   await pick('Was the study registered?', 'No');
   await sees(ada, 'Draft saved');
   await ada.reload();

@@ -1,4 +1,4 @@
-// One answer: its control, note and quotes. Every answer, in a list or a grid, is drawn through this component.
+// One answer: its control, note and quotes.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { QuoteField } from '../quotes/quote-field';
 import type { NodeProps } from './editor';

@@ -1,22 +1,23 @@
 // The instances of a unit, or the chosen options of a split question, each with the questions that it repeats.
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../ui/controls';
-import { askToConfirm } from '../ui/dialog';
 import type { NodeProps } from './editor';
-import { Grid } from './grid';
 import { Checkboxes } from './inputs';
 import { QuestionBlock } from './question-block';
+import { removeInstances } from './remove';
 import { isGrid, linksOf, missingRows } from './rows';
+import { AnswerTable } from './table/answer-table';
+import { columnsOf } from './table/cells';
 import { elementOf, keyOf, newInstanceId, type Answer } from './tree';
 import { useTopic } from './use-form';
 
 export function Elements({ node, editor }: NodeProps) {
   const { question, path, elements } = node;
-  const { form } = editor;
+  const { form, readOnly } = editor;
   const links = linksOf(form.tree, question);
   const placeOf = (element: string) => ({ question: question.id, path: [...path, { question: question.id, element }] });
   useTopic(form, question.id);
-  const actions = useRef<HTMLDivElement>(null);
+  const isTable = isGrid(form.tree.inside(question.id));
   const added = useRef('');
   useLayoutEffect(() => {
     if (added.current) document.getElementById(added.current)?.focus();
@@ -25,18 +26,8 @@ export function Elements({ node, editor }: NodeProps) {
 
   async function toggle(id: string) {
     const element = elements.find(({ answer }) => elementOf(answer) === id);
-    const filled = element?.children.some((child) => child.answer || child.elements.length > 0);
-    const removes =
-      element &&
-      (!filled ||
-        (await askToConfirm(`Remove “${form.tree.describe(element.answer)}” and the answers under it?`, 'Remove')));
-    form.change(
-      placeOf(id),
-      removes ? undefined : (element?.answer.value ?? true),
-      element?.answer.notes,
-      element?.answer.quotes,
-    );
-    if (removes) actions.current?.querySelector('button')?.focus();
+    if (element) await removeInstances(form, form.tree.describe(element.answer), [element.answer]);
+    else form.change(placeOf(id), true);
   }
 
   function addMissingRows() {
@@ -49,7 +40,7 @@ export function Elements({ node, editor }: NodeProps) {
   }
 
   const nameOf = (answer: Answer) =>
-    question.split ? (
+    question.split || readOnly ? (
       <strong>{form.tree.describe(answer)}</strong>
     ) : (
       <div class="row name">
@@ -61,37 +52,53 @@ export function Elements({ node, editor }: NodeProps) {
           value={String(answer.value)}
           onInput={(event) => form.change(answer, event.currentTarget.value, answer.notes, answer.quotes)}
         />
-        <Button kind="quiet" onClick={() => toggle(elementOf(answer)!)}>
-          Remove
-        </Button>
+        {!isTable && (
+          <Button kind="quiet" onClick={() => toggle(elementOf(answer)!)}>
+            Remove
+          </Button>
+        )}
       </div>
     );
 
-  const shown = elements.filter(({ children }) => !question.split || children.length > 0);
+  const rows = elements
+    .filter(({ children }) => !question.split || readOnly || children.length > 0)
+    .map(({ answer, children }) => ({
+      key: keyOf(answer),
+      label: form.tree.describe(answer) || 'Unnamed',
+      instance: answer,
+      nodes: children,
+    }));
   const targets = links.map(({ target }) => `“${form.tree.label({ question: target! })}”`).join(' × ');
   return (
     <>
-      {question.split && (
+      {question.split && !readOnly && (
         <Checkboxes
           options={question.options ?? []}
           chosen={elements.map(({ answer }) => elementOf(answer)!)}
           onToggle={toggle}
         />
       )}
-      {shown.length > 0 && isGrid(form.tree.inside(question.id)) ? (
-        <Grid question={question} rows={shown} editor={editor} nameOf={nameOf} />
+      {rows.length > 0 && isTable ? (
+        <AnswerTable
+          label={question.label}
+          headings={{ row: 'Name' }}
+          columns={columnsOf(form.tree, rows)}
+          groups={[{ key: '', rows }]}
+          headOf={({ instance }) => nameOf(instance)}
+          editor={editor}
+        />
       ) : (
-        shown.map(({ answer, children }) => (
-          <div key={keyOf(answer)} class="element" role="group" aria-label={form.tree.describe(answer) || 'Unnamed'}>
-            {nameOf(answer)}
-            {children.map((child) => (
+        rows.map(({ key, label, instance, nodes }) => (
+          <div key={key} class="element" role="group" aria-label={label}>
+            {nameOf(instance)}
+            {nodes.map((child) => (
               <QuestionBlock key={child.question.id} node={child} editor={editor} />
             ))}
           </div>
         ))
       )}
-      {!question.split && (
-        <div class="row" ref={actions}>
+      {!question.split && !readOnly && (
+        <div class="row">
           <Button onClick={() => form.change(placeOf((added.current = newInstanceId())), '')}>
             Add to “{question.label}”
           </Button>

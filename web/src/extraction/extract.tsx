@@ -6,12 +6,13 @@ import { useProject } from '../context';
 import { draftsClosed, holdDraft } from './hold-draft';
 import { Questions, SubmitError } from './questions';
 import { SaveStatus } from './save-status';
+import { CellTools } from './table/cell-tools';
 import { useForm } from './use-form';
 import { StudyLink } from '../ui/study-link';
 import { Button } from '../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../ui/layout';
-import { StudySource } from '../viewer/study-source';
+import { BesideSource } from '../viewer/beside-source';
 import { holdClaim } from '../work/next';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
 
@@ -84,9 +85,10 @@ function Editor({
         </Note>
       )}
       <ConflictCopies {...shared} />
-      <Questions form={form} error={action.error} disabled={!canEdit} />
+      <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
       <LeftoverAnswers {...shared} />
       <div class="card row toolbar">
+        {canEdit && <CellTools form={form} />}
         <DraftWarnings {...shared} />
         <SubmitError error={action.error} tree={tree} />
         <ChangedElsewhere {...shared} shown={form.lastRead} />
@@ -154,10 +156,9 @@ export function ExtractPage(props: Props) {
                 </p>
               </Note>
             )}
-            <div class="columns writing">
-              <StudySource study={opened.record} />
+            <BesideSource study={opened.record}>
               <Editor {...props} opened={opened} reopen={page.reload} />
-            </div>
+            </BesideSource>
           </>
         )}
       </Loaded>

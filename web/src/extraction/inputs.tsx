@@ -4,6 +4,7 @@ import { useId } from 'preact/hooks';
 import { Choice } from '../ui/controls';
 import { toggled } from '../ui/format';
 import { NumberInput } from './number-input';
+import { NOT_REPORTED, numericValue } from './table/cells';
 import type { Option, Question, Value } from './tree';
 
 type Props = {
@@ -11,8 +12,9 @@ type Props = {
   options: Option[];
   value?: Value;
   invalid: boolean;
-  /** In a cell of a grid. */
+  /** In or above a table. */
   compact?: boolean;
+  canBeUnreported?: boolean;
   onChange: (value: Value | undefined) => void;
 };
 type Point = Schemas['AnswerPoint'];
@@ -38,14 +40,15 @@ function Typed({ question, value, invalid, onChange }: Props) {
   return question.kind === 'date' ? <input class="short" type="date" {...shared} /> : <textarea rows={1} {...shared} />;
 }
 
-function Numeric({ question: { label, kind, min, max }, value, invalid, onChange }: Props) {
-  const isInteger = (text: string) => kind === 'integer' && /^-?\d+$/.test(text) && Number.isSafeInteger(Number(text));
+function Numeric({ question, value, invalid, canBeUnreported, onChange }: Props) {
+  const { label, kind, min, max } = question;
   return (
     <NumberInput
       {...{ label, min, max, invalid }}
+      isExempt={canBeUnreported && value === NOT_REPORTED}
       kind={kind === 'integer' ? kind : 'decimal'}
       value={String(value ?? '')}
-      onChange={(text) => onChange(isInteger(text) ? Number(text) : text || undefined)}
+      onChange={(text) => onChange(numericValue(question, text))}
     />
   );
 }
@@ -64,6 +67,12 @@ function Dropdown({ question, options, value, invalid, onChange }: Props) {
         <option value={String(id)}>{label}</option>
       ))}
     </select>
+  );
+}
+
+function Tick({ question, value, onChange }: Props) {
+  return (
+    <input type="checkbox" aria-label={question.label} checked={value === true} onChange={() => onChange(!value)} />
   );
 }
 
@@ -158,6 +167,8 @@ export function Input(props: Props) {
   switch (props.question.kind) {
     case 'boolean':
     case 'choice':
+      if (props.compact && props.question.measures === 'control' && typeof props.value === 'boolean')
+        return <Tick {...props} />;
       return props.compact ? <Dropdown {...props} /> : <One {...props} />;
     case 'integer':
     case 'decimal':

@@ -10,10 +10,12 @@ type Props = {
   max?: string;
   /** The server has refused the value. */
   invalid?: boolean;
+  /** The value is a word that may stand in for the number. */
+  isExempt?: boolean;
   onChange: (value: string) => void;
 };
 
-export function NumberInput({ label, kind, value, min, max, invalid, onChange }: Props) {
+export function NumberInput({ label, kind, value, min, max, invalid, isExempt, onChange }: Props) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState('');
@@ -21,11 +23,25 @@ export function NumberInput({ label, kind, value, min, max, invalid, onChange }:
   const valueOf = (text: string) => readNumber(kind, text).number ?? text.trim();
   const text = valueOf(typed) === value ? typed : value;
   const { number, choices, ...reading } = readNumber(kind, text);
-  const problem = !isTyping && value !== '' && (number ? !invalid && rangeProblem(number, min, max) : reading.problem);
+  const problem =
+    !isTyping && !isExempt && value !== '' && (number ? !invalid && rangeProblem(number, min, max) : reading.problem);
 
   function enter(entered: string) {
     setTyped(entered);
     onChange(valueOf(entered));
+  }
+
+  /** The browser would join lines with a space, which can separate thousands. */
+  function paste(event: ClipboardEvent) {
+    const parts =
+      event.clipboardData
+        ?.getData('text/plain')
+        .trim()
+        .split(/[\t\r\n]+/) ?? [];
+    if (event.defaultPrevented || parts.length < 2) return;
+    event.preventDefault();
+    setIsTyping(false);
+    enter(parts.join('; '));
   }
 
   function pick(choice: string) {
@@ -49,6 +65,7 @@ export function NumberInput({ label, kind, value, min, max, invalid, onChange }:
           setIsTyping(true);
           enter(event.currentTarget.value);
         }}
+        onPaste={paste}
         onBlur={() => setIsTyping(false)}
       />
       <div id={id}>

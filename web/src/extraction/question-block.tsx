@@ -3,7 +3,11 @@ import { useId } from 'preact/hooks';
 import { AnswerField } from './answer-field';
 import type { NodeProps } from './editor';
 import { Elements } from './elements';
-import { hasElements, keyOf, type Question } from './tree';
+import { Messages } from './messages';
+import { Arms, isArmList } from './outcomes/arms';
+import { nestsByOutcome } from './outcomes/by-outcome';
+import { Outcomes } from './outcomes/outcomes';
+import { hasElements, keyOf, placeOf, type Question } from './tree';
 import { useTopic } from './use-form';
 
 function hintOf({ help, min, max }: Question): string {
@@ -11,47 +15,52 @@ function hintOf({ help, min, max }: Question): string {
   return [help, range].filter(Boolean).join(' ');
 }
 
-/** `row` names the row of the grid that this is a cell of. The column's header then shows the label. */
-export function QuestionBlock({ node, editor, row }: NodeProps & { row?: string }) {
+/** `compact` is for a setting above a table. */
+export function QuestionBlock({ node, editor, compact }: NodeProps & { compact?: boolean }) {
   const id = useId();
-  const { question, path, heading } = node;
-  const key = keyOf({ question: question.id, path });
-  useTopic(editor.form, key);
-  const errors = editor.errorsAt(key);
-  const invalid = errors.length > 0;
-  const warning = editor.warningAt(key);
-  const Heading = path.length === 0 ? 'h2' : 'p';
-  const messages = errors.filter(Boolean).map((message) => <p class="error">{message}</p>);
+  const { question, path, heading, answer } = node;
+  const { form, readOnly } = editor;
+  const key = keyOf(placeOf(node));
+  useTopic(form, key);
+  const invalid = editor.errorsAt(key).length > 0;
+  const Heading = path.length === 0 && !readOnly ? 'h2' : 'p';
+  const section = heading && <Heading class="section">{heading}</Heading>;
+  const List = isArmList(form.tree, question) ? Arms : nestsByOutcome(form.tree, question) ? Outcomes : Elements;
+  if (readOnly && node.elements.length === 0)
+    return (
+      <>
+        {section}
+        {answer && (
+          <p class="final-answer">
+            {question.label}: <b>{form.tree.describe(answer)}</b> <small>{answer.notes}</small>
+          </p>
+        )}
+      </>
+    );
   return (
     <>
-      {heading && !row && <Heading class="section">{heading}</Heading>}
+      {section}
       <div
-        class={`question ${invalid ? 'invalid' : ''}`}
+        class={`question ${invalid ? 'invalid' : ''} ${compact ? 'compact' : ''}`}
         role="group"
-        aria-label={row ? `${row}: ${question.label}` : question.label}
+        aria-label={question.label}
         aria-describedby={id}
         data-question={question.id}
         tabIndex={-1}
       >
-        {!row && (
-          <div class="label">
-            <strong>{question.label}</strong> {question.required && <small>required</small>}
-          </div>
-        )}
-        <div id={id} class="about">
-          {!row && hintOf(question) && <small>{hintOf(question)}</small>}
-          {messages}
-          {warning && !invalid && (
-            <p class="caution" role="status">
-              {warning}
-            </p>
-          )}
+        <div class="label">
+          <strong>{question.label}</strong>{' '}
+          {question.required && !readOnly && !(compact && answer) && <small>required</small>}
         </div>
-        {editor.compare(node)}
+        <div id={id} class="about">
+          {!readOnly && !compact && hintOf(question) && <small>{hintOf(question)}</small>}
+          <Messages nodes={[node]} editor={editor} />
+        </div>
+        {editor.comparison?.show([node], compact)}
         {hasElements(question) ? (
-          <Elements node={node} editor={editor} />
+          <List node={node} editor={editor} />
         ) : (
-          <AnswerField node={node} editor={editor} invalid={invalid} compact={Boolean(row)} />
+          <AnswerField node={node} editor={editor} invalid={invalid} compact={compact} />
         )}
       </div>
     </>

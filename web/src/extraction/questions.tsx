@@ -5,6 +5,7 @@ import { ErrorNote } from '../ui/layout';
 import type { Editor } from './editor';
 import { readNumber } from './numbers';
 import { QuestionBlock } from './question-block';
+import { CellTools } from './table/cell-tools';
 import { groupBy, nodeKeyOf, type FormTree } from './tree';
 import type { LiveForm } from './use-form';
 import { useWarnings } from './use-warnings';
@@ -25,6 +26,7 @@ function explain(tree: FormTree, found: ReturnType<typeof answerErrors>[number])
   if (code === 'notADecimal') return 'Each time point needs a time and an average, as numbers.';
   if (code === 'emptyAnswer') return kind === 'unit' ? 'Give each one a name.' : 'Enter an answer, or clear the box.';
   if (code === 'brokenReference') return 'Something chosen here was removed. Untick it.';
+  if (code === 'choiceOutdated') return 'Choose again.';
   return code === 'unresolved' ? 'The reviewers differ. Choose the final answer.' : message;
 }
 
@@ -51,13 +53,16 @@ type Props = {
   /** The failure of the last Save or Complete. Editing a question clears its part of it. */
   error?: unknown;
   disabled?: boolean;
-  compare?: Editor['compare'];
+  readOnly?: boolean;
+  /** The page shows the cell tools in its own toolbar. */
+  hasToolbar?: boolean;
+  comparison?: Editor['comparison'];
 };
 
-export function Questions({ form, error, disabled, compare }: Props) {
+export function Questions({ form, error, disabled, readOnly, hasToolbar, comparison }: Props) {
   const root = useRef<HTMLFieldSetElement>(null);
-  const latest = useRef(compare);
-  latest.current = compare;
+  const latest = useRef(comparison);
+  latest.current = comparison;
   const warningAt = useWarnings(form);
   const errors = useMemo(() => {
     form.edited.clear();
@@ -65,22 +70,36 @@ export function Questions({ form, error, disabled, compare }: Props) {
   }, [error]);
   useLayoutEffect(() => {
     const first = root.current?.querySelector<HTMLElement>('.invalid');
-    (first?.querySelector<HTMLElement>(':scope > .number > input, :scope > textarea') ?? first)?.focus();
+    (
+      first?.querySelector<HTMLElement>(':scope > .number > input, :scope > textarea, :scope > .value input') ?? first
+    )?.focus();
   }, [error]);
   // The same element is not rendered again. Each question redraws itself when its answer is patched.
   const chunks = useMemo(() => {
     const editor: Editor = {
       form,
       warningAt,
-      compare: (node) => latest.current?.(node),
+      readOnly,
+      comparison: comparison && {
+        show: (nodes, compact) => latest.current!.show(nodes, compact),
+        isOpen: (node) => latest.current!.isOpen(node),
+      },
       errorsAt: (key) =>
         form.edited.has(key) ? [] : [...new Set(errors.get(key)?.map((found) => explain(form.tree, found)))],
     };
     return <Chunks editor={editor} />;
   }, [form.tree, errors, disabled]);
   return (
-    <fieldset ref={root} class="card questions" disabled={disabled}>
+    <fieldset
+      ref={root}
+      class={readOnly ? 'questions' : 'card questions'}
+      disabled={disabled}
+      onFocusCapture={({ target }) =>
+        (target as Element).closest('.cell, .cell-tools') ?? form.cursor.moveTo(undefined)
+      }
+    >
       {chunks}
+      {!hasToolbar && <CellTools form={form} />}
     </fieldset>
   );
 }

@@ -1,5 +1,6 @@
 // Which repeated questions make a grid, and which rows it still lacks. Pure.
-import { hasElements, type Answer, type FormTree, type Node, type Question, type Value } from './tree';
+import { fitsCell, isNumeric } from './table/cells';
+import type { Answer, FormTree, Node, Question, Value } from './tree';
 
 const MAX_ADDED_ROWS = 200;
 
@@ -7,9 +8,7 @@ const MAX_ADDED_ROWS = 200;
 export type NewRow = { name: string; answers: [string, Value][] };
 
 /** Numbers are easier to copy from a paper's table into a table. Nested lists do not fit a cell. */
-export const isGrid = (inside: Question[]): boolean =>
-  inside.some(({ kind }) => kind === 'integer' || kind === 'decimal') &&
-  inside.every((question) => question.kind !== 'series' && !hasElements(question));
+export const isGrid = (inside: Question[]): boolean => inside.some(isNumeric) && inside.every(fitsCell);
 
 /** The questions by which each instance of a unit points to something else, such as its arm and its outcome. */
 export const linksOf = (tree: FormTree, unit: Question): Question[] =>

@@ -1,11 +1,14 @@
 // Which questions a form asks, given the answers so far. The server applies the same rules on Complete.
 import type { Place, Schemas } from '@evidenced/client';
 import type { Quote } from '../quotes/quote';
+import { ROW_NAME } from '../templates/outcome-table';
 
 export type Question = Schemas['Question'];
 export type Value = Schemas['AnswerValue'];
 export type Path = Schemas['PathStep'][];
 export type Answer = Place & { value: Value; notes?: string | null; quotes?: Quote[] | null };
+/** An edit without a value withdraws the answer. */
+export type Edit = Omit<Answer, 'value'> & { value?: Value };
 export type Option = Schemas['QuestionOption'];
 
 /** A question at one path. An element is an instance of a unit, or a chosen option of a split question. */
@@ -15,14 +18,38 @@ export type Node = {
   /** The heading of the section that this is the first asked question of. */
   heading?: string;
   answer?: Answer;
-  elements: { answer: Answer; children: Node[] }[];
+  elements: Instance[];
 };
+export type Instance = { answer: Answer; children: Node[] };
 
 export const keyOf = ({ question, path }: Place): string =>
   JSON.stringify([question, ...(path ?? []).flatMap((step) => [step.question, step.element])]);
 export const elementOf = ({ question, path }: Place): string | undefined =>
   path?.at(-1)?.question === question ? path.at(-1)?.element : undefined;
 export const hasElements = (question: Question): boolean => question.kind === 'unit' || question.split === true;
+
+export const placeOf = ({ question, path }: Node): Place => ({ question: question.id, path });
+
+export const isBelow = (place: Place, { question, path }: Place): boolean =>
+  place.question !== question &&
+  path!.every(
+    (step, depth) => step.question === place.path?.[depth]?.question && step.element === place.path[depth].element,
+  );
+
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+
+const TIME_ORDERED_ID = /^.{14}7/;
+
+/** In the order of entry. The ids of final answers do not tell it, so those come first, by name. */
+export function compareInstances(a: Answer, b: Answer): number {
+  const [left, right] = [elementOf(a)!, elementOf(b)!];
+  const entered = (id: string) => (TIME_ORDERED_ID.test(id) ? id : '');
+  return (
+    entered(left).localeCompare(entered(right)) ||
+    compareNames(String(a.value), String(b.value)) ||
+    left.localeCompare(right)
+  );
+}
 
 /** The key of the node that shows this answer. An element's own path has one more step. */
 export const nodeKeyOf = (place: Place): string =>
@@ -39,7 +66,7 @@ export function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[
   return groups;
 }
 
-export const contentOf = (answer?: Answer | null): string =>
+export const contentOf = (answer?: Edit | null): string =>
   JSON.stringify([answer?.value, answer?.notes || null, answer?.quotes ?? []]);
 
 export class FormTree {
@@ -115,6 +142,33 @@ export class FormTree {
     return this.#byContainer.get(container) ?? [];
   }
 
+  /** What an instance at `path` would be asked, before it exists. */
+  blankNodes(path: Path): Node[] {
+    return this.inside(path.at(-1)!.question)
+      .filter((question) => this.#applies(question, path))
+      .map((question) => ({ question, path, elements: [] }));
+  }
+
+  /** The asked answers, in the order of the form. */
+  inOrder(nodes = this.roots): Answer[] {
+    return nodes.flatMap(
+      (node) => node.answer ?? node.elements.flatMap(({ answer, children }) => [answer, ...this.inOrder(children)]),
+    );
+  }
+
+  /** The names of the instances on a path. A result is known by its arm and its time point. */
+  namesOn(path: Path): string[] {
+    return path.map(({ question }, depth) => {
+      const at = path.slice(0, depth + 1);
+      const instance = this.answerAt({ question, path: at });
+      const details = this.inside(question)
+        .filter(({ measures }) => measures === 'arm' || measures === 'time' || measures === 'subgroup')
+        .flatMap(({ id }) => this.answerAt({ question: id, path: at }) ?? []);
+      const isNamed = instance && !(instance.value === ROW_NAME && details.length > 0);
+      return (isNamed ? [instance, ...details] : details).map((answer) => this.describe(answer)).join(', ');
+    });
+  }
+
   asks(place: Place): boolean {
     const question = this.questions.get(place.question);
     // A new form version can change a question's kind, which leaves answers of the wrong shape.
@@ -132,8 +186,8 @@ export class FormTree {
     if (question.kind !== 'reference') return question.options ?? [];
     return answers
       .filter((answer) => answer.question === question.target)
-      .map((answer) => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }))
-      .sort((a, b) => a.id.localeCompare(b.id));
+      .sort(compareInstances)
+      .map((answer) => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }));
   }
 
   /** An answer as text. */
@@ -199,7 +253,7 @@ export class FormTree {
     if (hasElements(question))
       node.elements = answers
         .filter(elementOf)
-        .sort((a, b) => elementOf(a)!.localeCompare(elementOf(b)!))
+        .sort(compareInstances)
         .map((answer) => ({ answer, children: this.#nodes(answer.path!) }));
     else node.answer = answers.find((answer) => !elementOf(answer));
     return node;

@@ -12,7 +12,7 @@ type Props = {
 export function QuoteList({ quotes, author, onRemove }: Props) {
   if (!quotes?.length) return null;
   return (
-    <ul class="quotes" aria-label={author ? `${author}’s quotes` : 'Quotes'}>
+    <ul class="quotes" aria-label={author ? `Quotes: ${author}` : 'Quotes'}>
       {quotes.map((quote) => (
         <li>
           <button type="button" class="quote" title={quote.text} onClick={() => showPassage(passageOf(quote))}>

@@ -2,6 +2,7 @@ import { nullIfMissing, type ProjectApi } from '../api';
 import { useProject } from '../context';
 import { AnswerText } from '../extraction/answer-text';
 import { readFinalAnswers } from '../extraction/final-answer-tree';
+import { FinalForm } from '../extraction/final-form';
 import { FinalAnswers } from '../conflicts/final-answers';
 import { Badge, Card, ErrorNote } from '../ui/layout';
 import { useRead } from '../ui/query';
@@ -38,24 +39,27 @@ export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
       {hasRole('admin', 'reconciler') && (
         <FinalAnswers stage={stage.id} study={study.id} form={form} isInStage={isIn(study, stage)} />
       )}
+      <FinalForm tree={value.tree} />
       <ul class="list">
-        {value.answers.map((answer) => (
-          <li class="stack tight">
-            <div class="row">
-              <div class="grow">
-                <AnswerText answer={answer} tree={value.tree} />
+        {value.answers
+          .filter((answer) => answer.queried || !value.tree.asks(answer))
+          .map((answer) => (
+            <li class="stack tight">
+              <div class="row">
+                <div class="grow">
+                  <AnswerText answer={answer} tree={value.tree} />
+                </div>
+                {answer.queried && <Badge tone="warn">Queried</Badge>}
               </div>
-              {answer.queried && <Badge tone="warn">Queried</Badge>}
-            </div>
-            {value.queries
-              ?.filter(({ target }) => target.revision === answer.revision)
-              .map(({ message }) => (
-                <small>
-                  <a href={link('queries')}>Query:</a> {message}
-                </small>
-              ))}
-          </li>
-        ))}
+              {value.queries
+                ?.filter(({ target }) => target.revision === answer.revision)
+                .map(({ message }) => (
+                  <small>
+                    <a href={link('queries')}>Query:</a> {message}
+                  </small>
+                ))}
+            </li>
+          ))}
       </ul>
     </Card>
   );

@@ -6,6 +6,7 @@ export type Rectangle = [number, number, number, number];
 export type Passage = { sha256: string; page: number; text: string; rectangles: Rectangle[] };
 
 let selected: Passage | undefined;
+const selectionListeners = new Set<() => void>();
 let show: ((passage: Passage) => void) | undefined;
 
 /**
@@ -19,6 +20,13 @@ export const showPassage = (passage: Passage): void => show?.(passage);
 
 export function setSelectedPassage(passage: Passage | undefined): void {
   selected = passage;
+  selectionListeners.forEach((listener) => listener());
+}
+
+/** Calls `listener` whenever the selection changes. Returns the function that ends this. */
+export function onSelectPassage(listener: () => void): () => void {
+  selectionListeners.add(listener);
+  return () => selectionListeners.delete(listener);
 }
 
 /** Makes `listener` the page's viewer. Returns the function that ends this. */

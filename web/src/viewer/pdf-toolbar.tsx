@@ -10,7 +10,7 @@ export function PdfToolbar({ view }: { view: PdfView }) {
     </button>
   );
   return (
-    <div class="row tight pdf-toolbar">
+    <div class="row tight pdf-toolbar" data-repeatable>
       <input
         type="search"
         aria-label="Search the PDF"

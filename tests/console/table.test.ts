@@ -1,0 +1,91 @@
+// Outcome tables, from the reviewers' keys to the effect table.
+import assert from 'node:assert/strict';
+import { audit, click, question, sees } from './browser.js';
+import { story } from './stories.js';
+import { cell, countActions, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
+
+const PAIN = listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks', '12 weeks'] } });
+const RESULTS = [['12.1', '3.4', '40'], ['15.2', '3.9', '41'], ['9.5', '2.8', '38'], ['14.7', '4.1', '39']];
+const COLUMNS = ['time', 'm1i', 'sd1i', 'n1i', 'm2i', 'sd2i', 'n2i'];
+const effectsWith = (n: number) => ['12 weeks|9.5|2.8|38|14.7|4.1|39', `4 weeks|12.1|3.4|${n}|15.2|3.9|41`];
+
+story('two arms at two times take 18 actions and their pairing 2, and a correction reopens a choice', async () => {
+  const { ada, ben, show, effects } = await trial(PAIN);
+  async function extract(person: typeof ada, arms: [string, string], keys: string) {
+    const page = await show(person, 'extract'), url = page.url().split('?')[0]!, actions = await countActions(page);
+    await page.getByRole('radio', { name: 'Parallel groups' }).check();
+    await nameArms(page, ...arms);
+    await page.getByRole('checkbox', { name: 'Pain' }).check();
+    await cell(page, `Pain, 4 weeks, ${arms[0]}: Mean`).pressSequentially(keys);
+    assert.equal(await numbers(page, 'Pain'), RESULTS.flat().join('|'));
+    await submit(page, 'Complete');
+    await sees(page, 'Nothing to review');
+    async function correct(n: string) {
+      await page.goto(url);
+      await cell(page, `Pain, 4 weeks, ${arms[0]}: n`).fill(n);
+      await submit(page, 'Complete');
+    }
+    return { actions: await actions(), correct };
+  }
+  const adas = await extract(ada, ['Aspirin', 'Placebo'], RESULTS.flat().join('\n'));
+  const bens = await extract(ben, ['ASA', 'Control'], RESULTS.map(([mean, sd, n]) => `${mean} (${sd})\n${n}`).join('\n'));
+  assert.deepEqual([adas.actions, bens.actions], [18, 14]);
+
+  const page = await show(ada, 'reconcile'), url = page.url().split('?')[0]!, actions = await countActions(page);
+  const publish = () => submit(page, 'Publish').then(() => sees(page, 'No extractions are waiting'));
+  await sees(question(page, 'ASA'), '12.1 | 3.4 | 40');
+  await audit(page, 'table-pairing');
+  await click(page, 'Pair them');
+  await sees(page, 'No differences left');
+  await publish();
+  assert.equal(await actions(), 2);
+  assert.deepEqual(await effects(...COLUMNS), effectsWith(40));
+
+  await bens.correct('44');
+  await page.goto(url);
+  await sees(page, '1 difference left');
+  await page.keyboard.press('n');
+  await page.locator('.cell:focus-within').getByRole('button', { name: 'You 40' }).press('Enter');
+  await publish();
+  assert.deepEqual(await effects(...COLUMNS), effectsWith(40));
+
+  await adas.correct('44');
+  await page.goto(url);
+  await sees(page, '1 difference left');
+  await sees(page, 'Corrected since 40 was chosen');
+  await click(page, 'Publish');
+  await sees(page, 'Choose again.');
+  await audit(page, 'table-changed');
+  await click(page, 'You 44 was 40');
+  await publish();
+  assert.deepEqual(await effects(...COLUMNS), effectsWith(44));
+
+  const study = await show(ada, 'studies');
+  await sees(study, '12 weeks');
+  assert.equal((await study.getByRole('table', { name: 'Pain' }).getByRole('cell').allInnerTexts()).join(' '), '12.1 3.4 44 15.2 3.9 41 9.5 2.8 38 14.7 4.1 39');
+  await audit(study, 'table-final');
+});
+
+story('pasted cells stay apart, and a paste can be undone', async () => {
+  const { ada, show } = await trial([{ id: 'total', label: 'Randomised', kind: 'integer' }, ...PAIN]), page = await show(ada, 'extract');
+  for (const text of ['954\t412', '954\n412']) {
+    await paste(cell(page, 'Randomised'), text);
+    assert.equal(await cell(page, 'Randomised').inputValue(), '954; 412');
+    await sees(question(page, 'Randomised'), 'Enter a whole number');
+  }
+  await nameArms(page, 'Aspirin', 'Placebo');
+  await page.getByRole('checkbox', { name: 'Pain' }).check();
+  const first = cell(page, 'Pain, 4 weeks, Aspirin: Mean');
+  await paste(first, '954\t412');
+  await sees(page, 'Filled in: Mean 954, SD 412');
+  await paste(first, '1\tNR\tNR\r\n30.5 ± 7.5\t6\r\n');
+  assert.equal(await numbers(page, 'Pain'), '1|NR|NR|30.5|7.5|6||||||');
+  await audit(page, 'table-paste');
+  await first.press('Control+z');
+  await paste(first, '1\t2\t3\t4');
+  await sees(page, 'needs 4 cells, and the row has 3');
+  for (const key of ['ArrowDown', 'ArrowRight', 'n', 'r', 'Tab', '7', 'Tab', '8', 'F2', 'x', 'Escape', 'ArrowUp', '9']) await page.keyboard.press(key);
+  await page.reload();
+  await question(page, 'Pain, 12 weeks, Aspirin: Mean').getByRole('img', { name: 'Note: x' }).waitFor();
+  assert.equal(await numbers(page, 'Pain'), '954|412||9|NR|7|8|||||');
+});
