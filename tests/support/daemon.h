@@ -22,10 +22,10 @@ struct evd_mint_key;
 enum { DAEMON_PATIENCE_S = 60, DAEMON_TOKEN_BYTES = 16384, DAEMON_EXTRAS = 24 };
 
 struct evd_daemon_process {
-    char directory[320]; /* its own; `data`, the keys */
+    char directory[256]; /* its own; `data`, the keys */
     pid_t pid;           /* 0: not running */
     uint16_t api_port, admin_port;
-    char control[340]; /* the control socket */
+    char control[300]; /* the control socket */
     struct evd_mint_key *key;
     const char *store; /* what --store says: embedded, or a database of its own on the MongoDB under test. Another
                           process's, to work on the same records */
