@@ -277,6 +277,30 @@ START_TEST(a_late_release_does_not_end_an_extended_grant) {
 }
 END_TEST
 
+static struct evd_lock_token take_grant(void) {
+    struct packet packet = take_packet(0);
+    struct evd_lock_message message;
+    ck_assert(evd_lock_frame_decode(packet.frame, &message) && message.type == EVD_PEER_GRANT);
+    return message.handle.token;
+}
+
+START_TEST(the_release_of_an_earlier_grant_does_not_end_the_current_one) {
+    start();
+    release(B, hold(B, 1));
+    (void)submit(C, acquisition(2, 0));
+    deliver(take_packet(0));
+    struct packet late_recall = take_packet(0);
+    run_for((int64_t)3 * DRAIN_MS);
+    (void)submit(B, acquisition(1, LONG_MS));
+    deliver(take_packet(0));
+    struct evd_lock_token current = take_grant();
+    deliver(late_recall); /* B responds with a release of the earlier grant, and repeats its request */
+    deliver(take_packet(0));
+    deliver(take_packet(0));
+    ck_assert_int_eq(evd_lock_token_compare(take_grant(), current), 0);
+}
+END_TEST
+
 START_TEST(a_timeout_is_classified_by_the_homes_last_reply) {
     start();
     (void)hold(B, 1);
@@ -408,21 +432,19 @@ START_TEST(bad_maps_and_frames_are_refused) {
 }
 END_TEST
 
-EVD_TEST_MAIN("locks: coordinator", a_busy_lane_is_handed_on_after_a_short_turn,
-              a_cold_lock_costs_one_round_trip_and_a_repeat_none, waiters_are_served_in_order_and_leave_nothing_behind,
-              any_node_serves_a_lock_and_a_write_elsewhere_forces_the_barrier,
-              a_recall_revokes_a_renewing_holder_when_its_delegation_would_have_ended,
-              a_waiter_that_gives_up_revokes_nothing, a_recall_closes_admission_even_if_the_holder_ignores_it,
-              a_handoff_waits_for_a_write_that_outlives_its_lock,
-              a_delegation_runs_from_its_request_and_a_late_grant_is_rejected,
-              the_home_outwaits_a_crashed_delegate_with_a_slower_clock,
-              a_restarted_home_neither_grants_nor_extends_during_its_quarantine,
-              a_dead_home_blocks_only_its_keys_until_a_new_map_has_drained,
-              an_old_generation_is_refused_in_grants_and_maps,
-              a_request_from_a_stranger_or_in_anothers_name_allocates_nothing,
-              a_late_release_does_not_end_an_extended_grant, a_timeout_is_classified_by_the_homes_last_reply,
-              a_failed_release_keeps_admission_closed_and_a_new_transport_resumes,
-              shutdown_fails_waiters_and_does_not_hand_on_a_held_lock,
-              a_node_scoped_lock_does_not_pass_for_a_cluster_lock, a_lane_does_not_wait_for_a_dead_node,
-              waiters_callers_projects_and_nodes_are_capped, removing_a_node_moves_only_its_keys,
-              bad_maps_and_frames_are_refused)
+EVD_TEST_MAIN(
+    "locks: coordinator", a_busy_lane_is_handed_on_after_a_short_turn,
+    a_cold_lock_costs_one_round_trip_and_a_repeat_none, waiters_are_served_in_order_and_leave_nothing_behind,
+    any_node_serves_a_lock_and_a_write_elsewhere_forces_the_barrier,
+    a_recall_revokes_a_renewing_holder_when_its_delegation_would_have_ended, a_waiter_that_gives_up_revokes_nothing,
+    a_recall_closes_admission_even_if_the_holder_ignores_it, a_handoff_waits_for_a_write_that_outlives_its_lock,
+    a_delegation_runs_from_its_request_and_a_late_grant_is_rejected,
+    the_home_outwaits_a_crashed_delegate_with_a_slower_clock,
+    a_restarted_home_neither_grants_nor_extends_during_its_quarantine,
+    a_dead_home_blocks_only_its_keys_until_a_new_map_has_drained, an_old_generation_is_refused_in_grants_and_maps,
+    a_request_from_a_stranger_or_in_anothers_name_allocates_nothing, a_late_release_does_not_end_an_extended_grant,
+    the_release_of_an_earlier_grant_does_not_end_the_current_one, a_timeout_is_classified_by_the_homes_last_reply,
+    a_failed_release_keeps_admission_closed_and_a_new_transport_resumes,
+    shutdown_fails_waiters_and_does_not_hand_on_a_held_lock, a_node_scoped_lock_does_not_pass_for_a_cluster_lock,
+    a_lane_does_not_wait_for_a_dead_node, waiters_callers_projects_and_nodes_are_capped,
+    removing_a_node_moves_only_its_keys, bad_maps_and_frames_are_refused)
