@@ -70,3 +70,14 @@ const struct evd_ctl_verb evd_ctl_verb_study_suggestions = {
     .summary = "List records that share a trial registration number.",
     .run = list_suggestions,
 };
+
+static enum evd_ctl_exit dismiss_suggestion(struct evd_ctl *ctl) {
+    return evd_ctl_post(ctl, EVD_CTL_PATH_LINK_DISMISSAL, NULL,
+                        json_pack("{sssb}", "suggestionId", evd_ctl_operand_id(ctl), "dismissed", true));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_study_dismiss = {
+    EVD_CTL_PROJECT_VERB("study dismiss", "SUGGESTION", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Dismiss an id from study suggestions --json.",
+    .run = dismiss_suggestion,
+};

@@ -93,9 +93,9 @@ static void show_study(struct evd_ctl *ctl, const json_t *pair, const char *role
     }
 }
 
-static enum evd_ctl_exit list_duplicates(struct evd_ctl *ctl) {
+static enum evd_ctl_exit list_pairs(struct evd_ctl *ctl, enum evd_ctl_path path) {
     json_t *pairs;
-    enum evd_ctl_exit status = evd_ctl_ask_all(ctl, EVD_CTL_PATH_LIST_DUPLICATES, NULL, &pairs);
+    enum evd_ctl_exit status = evd_ctl_ask_all(ctl, path, NULL, &pairs);
     if (status != EVD_CTL_DONE) return status;
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const json_t *pair = json_array_get(pairs, i);
@@ -106,6 +106,10 @@ static enum evd_ctl_exit list_duplicates(struct evd_ctl *ctl) {
     }
     json_decref(pairs);
     return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit list_duplicates(struct evd_ctl *ctl) {
+    return list_pairs(ctl, EVD_CTL_PATH_LIST_DUPLICATES);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_duplicates_list = {
@@ -133,4 +137,24 @@ const struct evd_ctl_verb evd_ctl_verb_duplicates_reject = {
     EVD_CTL_PROJECT_VERB("duplicates reject", "PAIR", ID, 1, WITH_REASON, 0),
     .summary = "Keep both studies. The pair is not offered again.",
     .run = reject_duplicate,
+};
+
+static enum evd_ctl_exit list_rejected(struct evd_ctl *ctl) {
+    return list_pairs(ctl, EVD_CTL_PATH_REJECTED_DUPLICATES);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_duplicates_rejected = {
+    EVD_CTL_PROJECT_VERB("duplicates rejected", "", TEXT, 0, EVD_CTL_READING, 0),
+    .summary = "Show the pairs that were kept apart.",
+    .run = list_rejected,
+};
+
+static enum evd_ctl_exit reopen_duplicate(struct evd_ctl *ctl) {
+    return evd_ctl_post(ctl, EVD_CTL_PATH_REOPEN_DUPLICATE, evd_ctl_operand_id(ctl), reason_body(ctl));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_duplicates_reopen = {
+    EVD_CTL_PROJECT_VERB("duplicates reopen", "PAIR", ID, 1, WITH_REASON, 0),
+    .summary = "Put a rejected pair back in the queue.",
+    .run = reopen_duplicate,
 };

@@ -80,6 +80,7 @@ void evd_notify(struct evd_call *call, struct evd_notice notice, evd_uuid person
 }
 
 void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person) {
+    if (evd_uuid_equal(person, call->caller)) return;
     struct evd_intent intent = intent_of(call, notice);
     intent.due_at = (call->now_ms / DAY_MS + 1) * DAY_MS;
     intent.content->occurrence =

@@ -79,7 +79,7 @@ const rights: [Role[], string[]][] = [
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
   [['admin'], ['createInvitation', 'listInvitations', 'revokeInvitation']],
-  [['admin'], ['mergeStudy', 'splitStudy', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate']],
+  [['admin'], ['mergeStudy', 'splitStudy', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate', 'listRejectedDuplicates', 'reopenDuplicate']],
   [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],
   [['admin'], ['loadExternalData', 'adoptStage', 'listOwnership', 'listExternalWrites']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listExternalIds']],
@@ -107,7 +107,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
-  [['admin'], ['linkReport', 'unlinkReport', 'listLinkSuggestions']],
+  [['admin'], ['linkReport', 'unlinkReport', 'listLinkSuggestions', 'dismissLinkSuggestion']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listStudyReports']],
   [['admin', 'reviewer'], ['uploadFile', 'deleteFile']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listFiles', 'getFile', 'getFileStorage', 'matchFiles', 'listMissingFullTexts', 'exportMissingFullTexts']],

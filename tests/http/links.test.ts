@@ -31,6 +31,19 @@ function history(review: Review) {
   };
 }
 
+test('a dismissed suggestion returns on request, or when another record names the trial', async () => {
+  const { review } = await Chain.ready(daemon, 1), url = `${review.path}/link-suggestions`;
+  await review.addStudies([{ title: 'Trial IRCT20100228003449N27' }, { title: 'Protocol', abstract: '(IRCT20100228003449N27).' }]);
+  const counts = () => body(review.admin.get(url)).then(({ total, dismissed = [] }) => [total, dismissed.length]);
+  const [{ id: suggestionId }] = (await body(review.admin.get(url))).items;
+  for (const dismissed of [true, false, true]) {
+    await body(review.admin.post(`${url}/dismissal`, { suggestionId, dismissed }));
+    assert.deepEqual(await counts(), dismissed ? [0, 1] : [1, 0]);
+  }
+  await review.addStudies([{ title: 'Follow-up of IRCT20100228003449N27' }]);
+  assert.deepEqual(await counts(), [1, 0]);
+});
+
 test('linked reports are screened separately, and extracted and counted as one study', async () => {
   const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, { admin, path } = review, flows = history(review);
   await review.addStudies([

@@ -193,7 +193,12 @@ test('a search merges certain pairs without work, and never offers a rejected or
   assert.equal((await read(review, `studies/${fullest}`)).aliases.length, 2);
   const pairs = await queue(review), certain = pairs.find(pair => pair.certain)!, probable = pairs.find(pair => !pair.certain)!;
   assert.deepEqual([pairs.length, certain.primary.id, certain.agree, probable.agree], [2, worked, ['title', 'authors', 'year', 'journal'], ['title']]);
-  await body(review.admin.post(`${review.path}/duplicates/${probable.id}/reject`, {}));
+  const listed = async (list: string) => (await body(review.admin.get(`${review.path}/${list}`))).items.some(({ id }: { id: string }) => id === probable.id);
+  await review.admin.refused('NotFound', 'POST', `${review.path}/duplicates/${probable.id}/reopen`, { body: {} });
+  for (const action of ['reject', 'reopen', 'reject']) {
+    await body(review.admin.post(`${review.path}/duplicates/${probable.id}/${action}`, {}));
+    assert.deepEqual([await listed('duplicates'), await listed('rejected-duplicates')], [action === 'reopen', action === 'reject']);
+  }
   await review.admin.refused('NotFound', 'POST', `${review.path}/duplicates/${probable.id}/confirm`, { body: {} });
   await review.admin.refused('Refused', 'POST', `${review.path}/duplicates/${certain.id}/confirm`, { body: { keep: twin } });
   await operate(review, `duplicates/${certain.id}/confirm`, { keep: unworked });
@@ -206,7 +211,7 @@ test('a search merges certain pairs without work, and never offers a rejected or
   assert.match(ctl('duplicates find --queue-only'), /queued +2/);
   assert.match(ctl('duplicates list'), /agree +title.*primary.*Okafor4/s);
   const [one, other] = await queue(review);
-  for (const line of [`duplicates confirm ${one!.id}`, `duplicates reject ${other!.id}`, `study merge --study ${worked} --into ${unworked}`, `study split --study ${worked}`, `study remove --study ${worked} --reason Retracted`, `study restore --study ${worked}`]) ctl(line);
+  for (const line of [`duplicates confirm ${one!.id}`, `duplicates reject ${other!.id}`, 'duplicates rejected', `duplicates reopen ${other!.id}`, `duplicates reject ${other!.id}`, `study merge --study ${worked} --into ${unworked}`, `study split --study ${worked}`, `study remove --study ${worked} --reason Retracted`, `study restore --study ${worked}`]) ctl(line);
   assert.match(ctl(`study events --study ${worked}`), /restored.*removed +Retracted.*split.*merged/s);
   assert.equal((await read(review, 'study-events')).items.filter((event: Schemas['StudyEventView']) => event.automatic).length, 4);
   await verified(review);

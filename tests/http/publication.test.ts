@@ -47,7 +47,8 @@ test('a preview holds until work changes state; the policy covers late Saves, an
   assert.equal((await posted(admin, `${form}/publications`, publication(preview))).formVersion, 2);
   assert.deepEqual((await settled(review)).result, { changed: 2, deferred: 0, impact: preview.impact });
   const impact = `/operations/${(await settled(review)).id}/impact?limit=1`;
-  assert.equal((await admin.get(`${review.path}/definition-events`)).json.items[0].previewDigest, preview.previewDigest);
+  const [event] = (await admin.get(`${review.path}/definition-events`)).json.items;
+  assert.deepEqual([event.previewDigest, event.impact], [preview.previewDigest, preview.impact]);
   const standings = async () => [(await summary(review, 0)).members[0].standing, (await summary(review, 1)).members[0].standing];
   assert.deepEqual(await standings(), ['needsUpdating', 'needsUpdating']);
   assert.equal((await ada.get(review.session())).json.formVersion, 1);

@@ -163,6 +163,8 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
     step(&run, &evd_command_list_link_suggestions, 0, 12, NULL);
     step(&run, &evd_command_unlink_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
     run.ids.study = evd_uuid_nil();
+    step(&run, &evd_command_dismiss_link_suggestion, 0, 5,
+         json_of("{'suggestionId':%s,'dismissed':true}", quote(best).text));
     step(&run, &evd_command_get_ranking, 0, 7, NULL);
     step(&run, &evd_command_close_screening, 0, 17, json_of("{'baseVersion':1,'force':true}"));
     operations_finish(house);

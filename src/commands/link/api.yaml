@@ -23,8 +23,17 @@ operations:
     summary: Suggest reports to link
     description: Records that name the same trial registration number, unless all are linked or all are excluded. It reads the whole project.
     response: {items: [], total: 0}
+  DismissLinkSuggestion:
+    tag: Studies
+    summary: Dismiss a suggested link, or undo that
+    description: The suggestion returns, under a new id, when the records that name its registration change.
+    request: {suggestionId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, dismissed: true}
+    response: *receipt
 
 types:
+  link_dismissal_request:
+    description: A decision on a suggested link.
+    members: {suggestionId: The suggestion's id., dismissed: False restores it.}
   report_link_request:
     description: A link between two reports.
     members: {mainReportId: The study's main report.}
@@ -41,7 +50,7 @@ types:
     members: {items: The main report and those linked to it.}
   link_suggestion:
     description: Records that may report one study.
-    members: {registration: The number that they share., reports: Oldest first; at most 31.}
+    members: {id: It changes with the reports., registration: The number that they share., reports: Oldest first; at most 31.}
   link_suggestion_list:
     description: Suggested links.
-    members: {items: The first 200 by registration number., total: How many there are.}
+    members: {items: The first 200 by registration number., total: How many there are., dismissed: The first 200 dismissed ones. They are not in the total.}

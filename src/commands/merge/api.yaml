@@ -64,6 +64,17 @@ operations:
     description: Keeps both studies. No later search offers or merges the pair.
     request: {reason: A conference abstract and its paper.}
     response: *changed
+  ListRejectedDuplicates:
+    tag: Duplicates
+    summary: List the pairs that were kept apart
+    description: Pairs that were rejected or split. It is paged like the queue.
+    response: {items: [], next: null}
+  ReopenDuplicate:
+    tag: Duplicates
+    summary: Undo a rejection
+    description: Puts the pair back in the queue. No search merges it automatically.
+    request: {reason: Rejected by mistake.}
+    response: *changed
 
 parameters:
   pair: The id of a pair in the duplicate queue.

@@ -110,23 +110,25 @@ const struct evd_command evd_command_restore_study = {
 
 /* The queue. */
 
-static struct evd_outcome read_pair(struct evd_call *call, struct evd_pair_studies *ret_studies) {
+static struct evd_outcome read_pair(struct evd_call *call, bool is_rejected, struct evd_pair_studies *ret_studies) {
     const struct evd_duplicate_pair *pair;
     EVD_WANT(call, DUPLICATE_PAIR, call->ids.pair, &pair);
     evd_reader_fetch(call);
-    if (pair != NULL && pair->state.value != EVD_PAIR_REJECTED) {
+    if (pair != NULL && (pair->state.value == EVD_PAIR_REJECTED) == is_rejected) {
         *ret_studies = *evd_pair_studies_read(call, &pair, 1);
         if (ret_studies->is_open) return evd_ok();
     }
-    return (struct evd_outcome){.code = EVD_NOT_FOUND,
-                                .detail = EVD_TEXT("This pair is not in the queue. It may have been decided already.")};
+    return (struct evd_outcome){
+        .code = EVD_NOT_FOUND,
+        .detail = is_rejected ? EVD_TEXT("This pair is not among the rejected ones.")
+                              : EVD_TEXT("This pair is not in the queue. It may have been decided already.")};
 }
 
 static void confirm_read(struct evd_call *call) {
     const struct evd_confirm_duplicate_request *request = call->request;
     struct evd_transition *refusal = EVD_CALL_STATE(call, evd_transition);
     struct evd_pair_studies pair;
-    refusal->outcome = read_pair(call, &pair);
+    refusal->outcome = read_pair(call, false, &pair);
     if (refusal->outcome.code != EVD_OK) return;
     bool swaps = evd_uuid_equal(request->keep, pair.duplicate->base.id);
     const struct evd_transition_order order = {.kind = evd_name_of(EVD_STUDY_MERGED),
@@ -145,16 +147,26 @@ const struct evd_command evd_command_confirm_duplicate = {
 };
 
 struct rejection {
+    bool reopens;
     struct evd_outcome outcome;
     struct evd_pair_studies studies;
     struct evd_pairs pairs;
 };
 
-static void reject_read(struct evd_call *call) {
+static void read_rejection(struct evd_call *call, bool reopens) {
     struct rejection *state = EVD_CALL_STATE(call, rejection);
-    state->outcome = read_pair(call, &state->studies);
+    state->reopens = reopens;
+    state->outcome = read_pair(call, reopens, &state->studies);
     if (state->outcome.code == EVD_OK)
         state->pairs = evd_pairs_read(call, state->studies.duplicate, state->studies.primary);
+}
+
+static void reject_read(struct evd_call *call) {
+    read_rejection(call, false);
+}
+
+static void reopen_read(struct evd_call *call) {
+    read_rejection(call, true);
 }
 
 static struct evd_outcome reject_refuse(struct evd_call *call) {
@@ -164,9 +176,11 @@ static struct evd_outcome reject_refuse(struct evd_call *call) {
 static void reject_derive(struct evd_call *call) {
     const struct rejection *state = call->state;
     for (size_t i = 0; i < state->pairs.count; i++) {
-        if (state->pairs.items[i] == NULL || state->pairs.items[i]->state.value == EVD_PAIR_REJECTED) continue;
+        if (state->pairs.items[i] == NULL ||
+            (state->pairs.items[i]->state.value == EVD_PAIR_REJECTED) != state->reopens)
+            continue;
         struct evd_duplicate_pair pair = *state->pairs.items[i];
-        pair.state = evd_name_of(EVD_PAIR_REJECTED);
+        pair.state = evd_name_of(state->reopens ? EVD_PAIR_QUEUED : EVD_PAIR_REJECTED);
         pair.decided_by = call->caller;
         pair.reason = reason_of(call);
         EVD_REPLACE_RECORD(call, duplicate_pair, &pair);
@@ -178,6 +192,14 @@ const struct evd_command evd_command_reject_duplicate = {
     EVD_DEFINITION_COMMAND("RejectDuplicate", "/duplicates/{pair}/reject", lifecycle_request, record_receipt),
     .commit = EVD_COMMIT_TXN,
     .read = reject_read,
+    .refuse = reject_refuse,
+    .derive = reject_derive,
+};
+
+const struct evd_command evd_command_reopen_duplicate = {
+    EVD_DEFINITION_COMMAND("ReopenDuplicate", "/duplicates/{pair}/reopen", lifecycle_request, record_receipt),
+    .commit = EVD_COMMIT_TXN,
+    .read = reopen_read,
     .refuse = reject_refuse,
     .derive = reject_derive,
 };

@@ -69,6 +69,13 @@ static bool has_state(struct evd_pairs pairs, enum evd_pair_state state) {
     return false;
 }
 
+/* A person has doubted such a pair, so only a person merges it. */
+static bool was_reopened(struct evd_pairs pairs) {
+    for (size_t i = 0; i < pairs.count; i++)
+        if (pairs.items[i] != NULL && !evd_uuid_is_nil(pairs.items[i]->decided_by)) return true;
+    return false;
+}
+
 static const struct evd_reference_features *read_group(struct evd_call *call, const struct evd_study *study) {
     const struct evd_study *members[EVD_LIMIT_STUDY_ALIASES + 1] = {study};
     struct evd_reference_features *group =
@@ -102,7 +109,7 @@ static void plan_settlement(struct evd_call *call, const struct evd_workflow *wo
     settlement->pairs = evd_pairs_read(call, settlement->studies.duplicate, settlement->studies.primary);
     settlement->action = DISMISS;
     if (has_state(settlement->pairs, EVD_PAIR_REJECTED)) return;
-    if (workflow != NULL)
+    if (workflow != NULL && !was_reopened(settlement->pairs))
         settlement->transition = try_merge(call, workflow, settlement->studies, settlement->identities);
     if (settlement->transition != NULL)
         settlement->action = MERGE;

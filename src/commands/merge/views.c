@@ -85,10 +85,10 @@ static struct evd_outcome queue_parse(struct evd_call *call) {
     return evd_list_check(call, &queue_list);
 }
 
-static void queue_read(struct evd_call *call) {
+static void read_pairs(struct evd_call *call, enum evd_pair_state state) {
     struct queue *queue = EVD_CALL_STATE(call, queue);
-    queue->state = (struct evd_value){.kind = EVD_VALUE_TEXT,
-                                      .text = evd_name_text(&evd_names_pair_state, evd_name_of(EVD_PAIR_QUEUED))};
+    queue->state =
+        (struct evd_value){.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_pair_state, evd_name_of(state))};
     evd_reader_fetch(call);
     evd_list_read(call, &queue_list, &queue->state, 0, &queue->page);
     queue->studies =
@@ -99,6 +99,14 @@ static void queue_read(struct evd_call *call) {
             EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(pair->primary->base.id, pair->duplicate->base.id),
                      &queue->direct[i]);
     }
+}
+
+static void queue_read(struct evd_call *call) {
+    read_pairs(call, EVD_PAIR_QUEUED);
+}
+
+static void rejected_read(struct evd_call *call) {
+    read_pairs(call, EVD_PAIR_REJECTED);
 }
 
 static struct evd_pair_study_view *show_study(const struct evd_study *study, struct evd_arena *arena) {
@@ -140,5 +148,14 @@ const struct evd_command evd_command_list_duplicates = {
     .query = EVD_QUERY_PAGE,
     .parse = queue_parse,
     .read = queue_read,
+    .derive = queue_derive,
+};
+
+const struct evd_command evd_command_list_rejected_duplicates = {
+    EVD_VIEW("ListRejectedDuplicates", "/v1/projects/{project}/rejected-duplicates", EVD_CAN_ADMINISTER),
+    .answer = &evd_type_duplicate_page,
+    .query = EVD_QUERY_PAGE,
+    .parse = queue_parse,
+    .read = rejected_read,
     .derive = queue_derive,
 };

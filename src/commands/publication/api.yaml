@@ -279,6 +279,7 @@ types:
     description: "One entry of the audit trail."
     members:
       previewDigest: "The preview whose counts the publisher confirmed."
+      impact: "Those counts, which still held when the fence was raised."
       kind: "What happened."
       scopeId: "The form, profile or stage."
       actorId: "Who did it. Left out for the daemon."

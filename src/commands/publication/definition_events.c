@@ -10,6 +10,7 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
     *(struct evd_definition_event_view *)ret_item =
         (struct evd_definition_event_view){.kind = event->kind,
                                            .preview_digest = event->preview_digest,
+                                           .impact = event->impact,
                                            .scope = event->scope,
                                            .actor = event->actor,
                                            .at = event->at,

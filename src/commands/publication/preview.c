@@ -96,11 +96,19 @@ bool evd_impact_count(struct evd_call *call, struct evd_phase_step *step) {
     return evd_sweep_advance(call, step, 0, 0);
 }
 
+static bool count_usage(struct evd_call *call, struct evd_phase_step *step) {
+    if (!evd_impact_count(call, step)) return false;
+    const struct evd_operation_result *result = step->operation->result;
+    struct evd_preview_usage usage = {.base.id = result->preview_digest, .impact = result->impact};
+    EVD_INSERT_RECORD(call, preview_usage, &usage);
+    return true;
+}
+
 const struct evd_operation_plan evd_plan_publication_preview = {
     .kind = EVD_OPERATION_PUBLICATION_PREVIEW,
     .state = &evd_type_definition_change,
-    .phases = EVD_PHASES(EVD_DRAIN(true), {EVD_PHASE_REPORTING, .cancellable = true, .read = evd_impact_read,
-                                           .derive = evd_impact_count}),
+    .phases = EVD_PHASES(EVD_DRAIN(true),
+                         {EVD_PHASE_REPORTING, .cancellable = true, .read = evd_impact_read, .derive = count_usage}),
 };
 
 struct preview {

@@ -7,6 +7,7 @@
 
 struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid preview_digest) {
     struct evd_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_publication);
+    if (!evd_uuid_is_nil(preview_digest)) EVD_WANT(call, PREVIEW_USAGE, preview_digest, &publication->usage);
     const struct evd_head *head = publication->head = evd_head_of_path(call);
     if (head == NULL) return publication;
     publication->seq = 1 + (head->form != NULL ? head->form->published_seq : head->profile->published_seq);
@@ -55,6 +56,7 @@ evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publicat
     struct evd_definition_event event = {.operation = operation->base.id,
                                          .seq = change.seq,
                                          .preview_digest = publication->preview_digest,
+                                         .impact = publication->usage == NULL ? NULL : publication->usage->impact,
                                          .mappings = {change.mappings.items, change.mappings.count},
                                          .policy = evd_policy_set(call, head, change.seq, policy)};
     *head->fence = evd_fence_new(call, operation);

@@ -18,6 +18,7 @@ struct evd_publication {
     const struct evd_operation_scope *running;
     const struct evd_workflow *workflow;
     evd_uuid preview_digest;
+    const struct evd_preview_usage *usage; /* NULL without a finished preview */
     bool preview_is_stale;
 };
 

@@ -1,6 +1,7 @@
 #include "evidenced/domain/studies/link.h"
 
 #include "evidenced/base/ascii.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/stages/position.h"
 
 evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp) {
@@ -41,7 +42,7 @@ static const char *const formats[] = {"NCT_########",    "ISRCTN_########",  "AC
                                       "TCTR###########", "NTR_####",         "CTRI/####/##/######",  "20##-00####-##",
                                       "20##-5#####-##"};
 
-enum { LONGEST_NUMBER = 24 };
+enum { LONGEST_NUMBER = 40, FEWEST_OTHER_BYTES = 6 };
 
 static bool is_digit(char c) {
     return c >= '0' && c <= '9';
@@ -68,15 +69,50 @@ static size_t match(struct evd_text text, const char *format, char number[static
     return at < text.size_bytes && is_digit(text.bytes[at]) ? 0 : length;
 }
 
+/* As `match`, for the word at the start of `text` if imports take it for a number of a registry without a format here.
+ */
+static size_t match_other(struct evd_text text, char number[static LONGEST_NUMBER]) {
+    size_t length = 0;
+    bool has_digit = false;
+    for (; length < text.size_bytes && length < LONGEST_NUMBER; length++) {
+        char c = text.bytes[length];
+        if (!is_letter(c) && !is_digit(c) && c != '-' && c != '/') break;
+        has_digit |= is_digit(c);
+        number[length] = (char)(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
+    }
+    while (length > 0 && (number[length - 1] == '-' || number[length - 1] == '/'))
+        length--;
+    const struct evd_text word = {number, length};
+    if (!has_digit || length < FEWEST_OTHER_BYTES || is_digit(*number) || !evd_is_registry_number(word)) return 0;
+    if (evd_text_starts_with(text, EVD_TEXT("per-"))) return 0; /* as in "per-1000" */
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+        const struct evd_text prefix = {formats[i], strcspn(formats[i], "_#")};
+        bool is_mistyped =
+            evd_text_starts_with(word, prefix) && length > prefix.size_bytes && is_digit(number[prefix.size_bytes]);
+        if (is_mistyped) return 0;
+    }
+    return length;
+}
+
+/* The WHO's portal and the EU's put these before a registry's own number. */
+static struct evd_text without_portal(struct evd_text text) {
+    static const struct evd_text portals[] = {EVD_TEXT_INIT("EUCTR"), EVD_TEXT_INIT("CTIS"), EVD_TEXT_INIT("JPRN-")};
+    for (size_t i = 0; i < sizeof portals / sizeof *portals; i++)
+        if (evd_text_starts_with(text, portals[i]))
+            return (struct evd_text){text.bytes + portals[i].size_bytes, text.size_bytes - portals[i].size_bytes};
+    return text;
+}
+
 /* Returns the new count, which is above the limit when there are too many. */
 static size_t collect(struct evd_text text, struct evd_text *numbers, size_t count, struct evd_arena *arena) {
     char number[LONGEST_NUMBER];
     for (size_t at = 0; at < text.size_bytes && count <= EVD_MOST_REGISTRATIONS; at++) {
         if (at > 0 && (is_letter(text.bytes[at - 1]) || is_digit(text.bytes[at - 1]))) continue;
-        const struct evd_text rest = {text.bytes + at, text.size_bytes - at};
+        const struct evd_text rest = without_portal((struct evd_text){text.bytes + at, text.size_bytes - at});
         struct evd_text found = {number, 0};
         for (size_t i = 0; i < sizeof formats / sizeof *formats && found.size_bytes == 0; i++)
             found.size_bytes = match(rest, formats[i], number);
+        if (found.size_bytes == 0) found.size_bytes = match_other(rest, number);
         bool is_new = found.size_bytes > 0;
         for (size_t i = 0; i < count && is_new; i++)
             is_new = !evd_text_equal(numbers[i], found);

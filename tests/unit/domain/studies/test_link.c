@@ -11,6 +11,10 @@ START_TEST(registration_numbers_are_found_whole_and_normalised) {
                  {"https://www.isrctn.com/ISRCTN: 12345678.", "ISRCTN12345678", 1},
                  {"ChiCTR2000029308 and CTRI/2020/04/024775", "CHICTR2000029308", 2},
                  {"EudraCT 2020-001113-21", "2020-001113-21", 1},
+                 {"EUCTR2020-001113-21-GB, 2020-001113-21", "2020-001113-21", 1},
+                 {"JPRN-jRCTs031190226 (jRCTs031190226)", "JRCTS031190226", 1},
+                 {"ChiCTR-TRC-12002345; RBR-8969zg; NL8547; SLCTR/2020/011.", "CHICTR-TRC-12002345", 4},
+                 {"per-protocol, per-1000, NL100", NULL, 0},
                  {"NCT0123456, NCT012345678, XNCT01234567, NCT", NULL, 0},
                  {"NTR1001 NTR1002 NTR1003 NTR1004", "NTR1001", 4},
                  {"NTR1001 NTR1002 NTR1003 NTR1004 NTR1005", NULL, 0}};
