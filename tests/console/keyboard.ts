@@ -27,3 +27,9 @@ export async function typeInto(control: Locator, text: string): Promise<void> {
   await tabTo(control);
   await control.page().keyboard.type(text);
 }
+
+/** The keys of a vote, once the study has been on the screen long enough to take one. */
+export async function voteByKeys(page: Page, keys: string): Promise<void> {
+  await page.locator('.verdicts button:not([aria-disabled])').first().waitFor();
+  await page.keyboard.type(keys);
+}

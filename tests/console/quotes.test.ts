@@ -8,6 +8,7 @@ import { cells } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, click, download, question, sees } from './browser.js';
+import { voteByKeys } from './keyboard.js';
 import { daemon, open, story } from './stories.js';
 
 const line = (page: Page, text: string) => page.locator('.textLayer > span', { hasText: text }).first();
@@ -63,7 +64,7 @@ story('a quote survives reload, reconciliation and export', async () => {
   await page.keyboard.press('q');
   await page.getByRole('button', { name: mice }).waitFor();
   await audit(page, 'quotes-screening');
-  await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision') && response.ok()), page.keyboard.press('e')]);
+  await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision') && response.ok()), voteByKeys(page, 'e')]);
 
   const lead = await open(review.admin, `${project}/adjudicate/${screening.stage}/${study}`);
   await assertShows(lead, lead.getByRole('button', { name: mice }), 'Mice were');

@@ -1,11 +1,12 @@
 // The main story. It follows docs/guide from the search files to the export, in the browser alone, and takes the guide's pictures.
+// Every click in it is a double click.
 import assert from 'node:assert/strict';
 import { after, before, test, type TestContext } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { ctl } from '../http/support/integrity.js';
 import { attach, audit, card, click, download, faults, launch, newProfile, picture, question, sees, skip, textbox, visit } from './browser.js';
-import { press, tabTo, typeInto } from './keyboard.js';
+import { press, tabTo, typeInto, voteByKeys } from './keyboard.js';
 import { searches } from './searches.js';
 
 const { included, disputed, studies, records } = searches;
@@ -20,7 +21,14 @@ let browser: Browser;
 /** Audits a page. The second story sees the same pages, and skips this. */
 let look: (page: Page, name: string, pictureHeight?: number) => Promise<void>;
 
-before(async () => { if (!skip) browser = await launch(); });
+before(async () => {
+  if (skip) return;
+  browser = await launch();
+  const page = await browser.newPage(), locator = Object.getPrototypeOf(page.locator('body'));
+  const single = locator.click;
+  locator.click = function (options: object) { return single.call(this, { ...options, clickCount: 2, delay: 20 }); };
+  await page.close();
+});
 after(() => browser?.close());
 
 const shownTitle = (page: Page) => page.locator('article h2').innerText();
@@ -88,7 +96,7 @@ async function screen(page: Page, stage: string, total: number, keysFor: (title:
   for (let done = 0; done < total; done++) {
     const title = await shownTitle(page);
     if (name && title.startsWith(included[0])) await look(page, name, 700);
-    await page.keyboard.type(keysFor(title));
+    await voteByKeys(page, keysFor(title));
     await page.getByRole('heading', { name: title, exact: true }).waitFor({ state: 'detached' });
   }
   await sees(page, 'Nothing to review');
@@ -106,7 +114,7 @@ async function recordConsensus(page: Page) {
   await click(page, 'Record our consensus');
   await sees(page, 'Reviewer B');
   await look(page, 'consensus', 640);
-  await page.keyboard.press('i');
+  await voteByKeys(page, 'i');
   await sees(card(page, ABSTRACTS), 'No votes are in conflict');
   await click(page, 'Agreement');
   await sees(page, `Agreement${Number((100 * (studies - 1) / studies).toFixed(2))}%`);

@@ -7,6 +7,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, click, closeTab, faults, launch, MARKUP, newProfile, sees, skip, textbox } from './browser.js';
+import { voteByKeys } from './keyboard.js';
 
 const ABSTRACT = `Adults with asthma were randomised to breathing exercises or usual care. Mice were not studied. ${MARKUP} `.repeat(14);
 const REASONS = ['population', 'intervention', 'comparator', 'outcome', 'design'].map(id => ({ id, label: `Wrong ${id}` }));
@@ -16,7 +17,7 @@ const shown = (page: Page) => page.locator('article h2').innerText();
 /** Returns the title that the keys were pressed on. */
 async function press(page: Page, keys: string): Promise<string> {
   const title = await shown(page);
-  await page.keyboard.type(keys);
+  await voteByKeys(page, keys);
   await page.getByRole('heading', { name: title }).waitFor({ state: 'detached' });
   return title;
 }

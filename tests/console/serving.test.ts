@@ -9,6 +9,7 @@ import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { Daemon } from '../http/support/daemon.js';
 import { audit, click, faults, launch, newProfile, sees, skip } from './browser.js';
+import { voteByKeys } from './keyboard.js';
 
 const installed = { 'console-directory': 'web/dist' };
 
@@ -67,7 +68,7 @@ test('the link of evidenced-local opens the sample project, which survives a res
     assert.doesNotMatch(page.url(), /sign-in/);
     await click(page, 'Screen studies');
     const skipped = await page.locator('.abstract').innerText();
-    await page.keyboard.press('s');
+    await voteByKeys(page, 's');
     await page.getByText(skipped).waitFor({ state: 'detached' });
     await click(page, 'Include I');
     await sees(page, 'You voted to include');

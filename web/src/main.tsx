@@ -15,6 +15,7 @@ import { useLoad, useWindowEvent } from './ui/hooks';
 import { ErrorNote, Loaded } from './ui/layout';
 import { useFragmentPath, useFragmentSearch } from './ui/location';
 import { queryClient } from './ui/query';
+import { ignoreRepeats } from './ui/repeats';
 
 async function connect() {
   if (!(await resumeSession())) return null;
@@ -86,6 +87,7 @@ function App() {
   );
 }
 
+ignoreRepeats();
 render(
   <QueryClientProvider client={queryClient}>
     <Router hook={useFragmentPath} searchHook={useFragmentSearch}>

@@ -86,8 +86,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await sees(page, 'You have added no numbers');
   assert.equal((await body(admin.get(`${path}/stages`))).items.length, 3);
   await visit(page, 'Inbox');
-  await sees(page, 'Rayyan is imported: 3 new studies, 0 duplicates');
-  assert.equal(await page.getByText('Checked, without').count(), 0);
+  await sees(page, 'You have no notices');
   await audit(page, 'leading-inbox');
 
   await visit(page, 'Settings');

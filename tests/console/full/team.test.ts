@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { Daemon } from '../../http/support/daemon.js';
 import { attach, audit, card, click, download, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from '../browser.js';
+import { voteByKeys } from '../keyboard.js';
 import { TestProvider } from '../provider.js';
 
 const TRIAL = `Nurse-led education for adults with asthma ${MARKUP}`;
@@ -123,7 +124,7 @@ async function screen(page: Page, stage: string, keys: Record<string, string>) {
   await click(card(page, stage), 'Screen studies');
   for (let left = Object.keys(keys).length; left > 0; left--) {
     const title = await page.locator('article h2').innerText();
-    await page.keyboard.type(keys[title.split(' ')[0]!]!);
+    await voteByKeys(page, keys[title.split(' ')[0]!]!);
     await page.getByText(title).waitFor({ state: 'detached' });
   }
   await sees(page, 'Nothing to review');
@@ -139,7 +140,7 @@ async function screenAndAdjudicate() {
   await click(ada, 'Resolve');
   await sees(ada, 'Reviewer B');
   await audit(ada, 'adjudication');
-  await ada.keyboard.press('i');
+  await voteByKeys(ada, 'i');
   await ada.getByRole('heading', { name: 'Conflicts' }).waitFor();
 
   await screen(ben, 'Full text', { 'Nurse-led': 'i', Breathing: 'i' });
@@ -149,7 +150,7 @@ async function screenAndAdjudicate() {
   await click(ben, 'Exclude E');
   await sees(ben, 'Choose a reason');
   await audit(ben, 'screening-refused');
-  await ben.keyboard.type('5e');
+  await voteByKeys(ben, '5e');
   await sees(ben, 'You voted to exclude');
   await screen(cleo, 'Full text', { 'Nurse-led': 'i', Breathing: '5e' });
 }

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { attach, card, click, faults, launch, question, sees, skip, visit } from '../browser.js';
+import { voteByKeys } from '../keyboard.js';
 import { Machine } from './machine.js';
 
 const SITE = 'reviews.localhost'; // Caddy certifies such names itself
@@ -114,7 +115,7 @@ test('three people join and vote', { skip }, async () => {
     await visit(page, 'My work');
     await click(card(page, 'Title and abstract'), 'Screen studies');
     const title = await page.locator('article h2').innerText();
-    const [vote] = await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision')), page.keyboard.press('i')]);
+    const [vote] = await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision')), voteByKeys(page, 'i')]);
     assert.ok(vote.ok(), await vote.text());
     await page.getByText(title).waitFor({ state: 'detached' });
   }

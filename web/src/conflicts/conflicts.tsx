@@ -16,6 +16,7 @@ import { useRead } from '../ui/query';
 import { ScreeningFullText } from '../viewer/screening-full-text';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../ui/layout';
 import { FormConsensus } from './form-consensus';
+import { nextConflict } from './next-conflict';
 import { candidateLabel } from './resolution';
 import { VoteConflicts } from './vote-conflicts';
 
@@ -121,7 +122,10 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
       { stage: stage.id, study },
       { ...decision, inputs: outcome?.inputs ?? [], ...(overrules && { overruleReason }) },
     );
-    navigate(overrules ? link('studies', study) : link('conflicts'));
+    if (overrules) return navigate(link('studies', study));
+    // The decision is stored, so a failure to find the next must not look like its own.
+    const next = await nextConflict(api, page.value!.profile).catch(() => undefined);
+    navigate(next ? link('adjudicate', stage.id, next) : link('conflicts'));
   }
 
   return (
@@ -148,7 +152,7 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
                   </Field>
                 </Card>
               )}
-              <DecisionPanel profile={profile} earlier={inForce} onDecide={adjudicate} />
+              <DecisionPanel study={study} profile={profile} earlier={inForce} onDecide={adjudicate} />
             </div>
           </div>
         )}

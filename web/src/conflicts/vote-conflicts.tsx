@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
 import { MergedOutcomes } from './merged-outcomes';
+import { maySettle } from './next-conflict';
 import { titleOf } from '../ui/format';
 import { Card, PagedList } from '../ui/layout';
 import { useRead } from '../ui/query';
@@ -9,7 +10,6 @@ import { useRead } from '../ui/query';
 export function VoteConflicts({ stage, profile }: { stage: Schemas['StageView']; profile: string }) {
   const { api, link } = useProject();
   const { value } = useRead(['profile', profile], () => api.get('/profiles/{profile}', { profile }));
-  const consensus = value?.definition?.agreement.consensus;
   return (
     <Card title={stage.name}>
       <PagedList
@@ -27,7 +27,7 @@ export function VoteConflicts({ stage, profile }: { stage: Schemas['StageView'];
                 Revisit my vote
               </a>
             )}
-            {(!conflict.own || consensus) && (
+            {maySettle(conflict, value) && (
               <a class="button" href={link('adjudicate', stage.id, conflict.studyId)}>
                 {conflict.own ? 'Record our consensus' : 'Resolve'}
               </a>

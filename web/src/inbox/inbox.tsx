@@ -1,6 +1,6 @@
 import { bodyOf, ok } from '../api';
 import { useProject } from '../context';
-import { withoutDryRuns } from './dry-runs';
+import { withoutOwnActions } from './own-actions';
 import { NoticeLine } from './notice-line';
 import { Button } from '../ui/controls';
 import type { Loading } from '../ui/hooks';
@@ -13,7 +13,7 @@ function useNotices() {
   const { api, hasRole } = useProject();
   return async (query: { cursor?: string; limit: number; unread?: boolean }) => {
     const page = await api.get('/inbox', {}, query);
-    return hasRole('admin') ? withoutDryRuns(api, page) : page;
+    return hasRole('admin') ? withoutOwnActions(api, page) : page;
   };
 }
 

@@ -76,7 +76,6 @@ function resultOf({ kind, source, counts, result }: OperationView): string | und
 export function operationText(operation: OperationView): NoticeText {
   const [name, path] = OPERATIONS[operation.kind] ?? ['updating the project'];
   if (operation.status === 'running') return { sentence: `Taking longer than expected: ${name}`, path };
-  if (operation.dryRun) return { sentence: `Checked, without changing anything: ${name}`, path };
   if (operation.status === 'refused') return { sentence: `Stopped before the end: ${name}`, path };
   return { sentence: resultOf(operation) ?? `Finished ${name}`, path };
 }

@@ -23,18 +23,24 @@ export function LinkSuggestionsPage() {
       await suggestions.reload();
     }
   }
+  const setDismissed = (suggestionId: string, dismissed: boolean) =>
+    api.post('/link-suggestions/dismissal', {}, { suggestionId, dismissed }).then(suggestions.reload);
   return (
     <Page
       title="Reports of one study"
       lead="These records name the same trial registration. Link them, so that the study is extracted and counted once."
     >
       <Loaded from={suggestions}>
-        {({ items, total }) => (
+        {({ items, total, dismissed }) => (
           <>
             {total === 0 && <Empty>Nothing to suggest. You can also link reports from a study’s page.</Empty>}
             {total > items.length && <Note>{`These are the first ${items.length} of ${total}.`}</Note>}
-            {items.map(({ registration, reports }) => (
-              <Card key={registration} title={registration}>
+            {items.map(({ id, registration, reports }) => (
+              <Card
+                key={registration}
+                title={registration}
+                actions={!archived && <Button onClick={() => setDismissed(id, true)}>Different studies</Button>}
+              >
                 {reports.map((report) => (
                   <div key={report.id} class="row">
                     <span class="grow">
@@ -52,6 +58,18 @@ export function LinkSuggestionsPage() {
                 ))}
               </Card>
             ))}
+            {dismissed && (
+              <Card title="Kept apart">
+                {dismissed.map(({ id, registration, reports }) => (
+                  <div key={id} class="row">
+                    <span class="grow">
+                      <b>{registration}</b> {reports.map(titleOf).join(' · ')}
+                    </span>
+                    {!archived && <Button onClick={() => setDismissed(id, false)}>Check again</Button>}
+                  </div>
+                ))}
+              </Card>
+            )}
           </>
         )}
       </Loaded>

@@ -1,8 +1,9 @@
 // What a person has entered for one study before deciding, and the commands that decide.
 import type { Schemas } from '@evidenced/client';
 import type { RefObject } from 'preact';
-import { useRef, useState } from 'preact/hooks';
-import { useAction, type Action } from '../ui/hooks';
+import { useRef } from 'preact/hooks';
+import { useActionOn, type Action } from '../ui/hooks';
+import { useUnsent } from '../ui/unsent';
 import { useShortcuts } from './shortcuts';
 import type { Decision, VoteChoice } from './vote';
 
@@ -10,8 +11,8 @@ export type Entered = Pick<Decision, 'reason' | 'subReasons' | 'notes' | 'quotes
 
 export type BallotOptions = {
   profile: Schemas['ProfileView'];
-  /** The entries start over from `initial` when this changes. */
-  subject?: unknown;
+  /** Names what is decided, such as the study. Its entries are kept until then, and start from `initial`. */
+  subject: string;
   initial?: Entered | null;
   /** The decision that this one replaces. */
   baseDecision?: string;
@@ -23,7 +24,7 @@ export type BallotOptions = {
 
 export type Ballot = {
   profile: Schemas['ProfileView'];
-  subject: unknown;
+  subject: string;
   action: Action;
   entered: Entered;
   enter: (changes: Entered) => void;
@@ -38,20 +39,20 @@ const SKIP_NOTE_BYTES = 4000;
 export function useBallot(options: BallotOptions): Ballot {
   const { profile, subject, initial, baseDecision, offersMaybe, onDecide, onSkip, onUndo } = options;
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
-  const [edits, setEdits] = useState<{ subject: unknown; entered: Entered }>();
-  const entered = edits && edits.subject === subject ? edits.entered : (initial ?? {});
-  const enter = (changes: Entered) => setEdits({ subject, entered: { ...entered, ...changes } });
+  const [edits, setEdits] = useUnsent<Entered>(`ballot ${profile.id} ${subject} ${baseDecision ?? ''}`);
+  const entered = edits ?? initial ?? {};
+  const enter = (changes: Entered) => setEdits({ ...entered, ...changes });
   const chosen = exclusionReasons.find(({ id }) => id === entered.reason);
   const notes = entered.notes || undefined;
-  const action = useAction();
+  const action = useActionOn(subject);
   const fields = useRef<HTMLDivElement>(null);
 
-  function decide(choice: VoteChoice) {
+  async function decide(choice: VoteChoice) {
     if (choice === 'exclude' && reasonRequired && !chosen) {
       fields.current?.querySelector('input')?.focus();
       throw new Error('Choose a reason for the exclusion first.');
     }
-    return onDecide({
+    await onDecide({
       decision: choice === 'exclude' ? 'exclude' : 'include',
       unsure: choice === 'maybe' || undefined,
       profileVersion: profile.publishedVersion!,
@@ -60,12 +61,14 @@ export function useBallot(options: BallotOptions): Ballot {
       ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
       ...(choice === 'exclude' && { quotes: entered.quotes }),
     });
+    setEdits(undefined);
   }
 
-  function skip() {
+  async function skip() {
     if (new Blob([notes ?? '']).size > SKIP_NOTE_BYTES)
       throw new Error('This note is too long for a skip. Shorten it.');
-    return onSkip?.(notes);
+    await onSkip?.(notes);
+    setEdits(undefined);
   }
 
   const commands: Ballot['commands'] = {

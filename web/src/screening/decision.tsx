@@ -25,14 +25,21 @@ export async function loadScreening(api: ProjectApi, stage: Schemas['StageView']
 }
 
 type Props = {
+  study: string;
   profile: Schemas['ProfileView'];
   /** The decision that this one replaces. */
   earlier?: Schemas['DecisionView'] | null;
   onDecide: (decision: Decision) => Promise<void>;
 };
 
-export function DecisionPanel({ profile, earlier, onDecide }: Props) {
-  const ballot = useBallot({ profile, initial: earlier, baseDecision: earlier?.id, onDecide });
+export function DecisionPanel({ study, profile, earlier, onDecide }: Props) {
+  const ballot = useBallot({
+    profile,
+    subject: `adjudication ${study}`,
+    initial: earlier,
+    baseDecision: earlier?.id,
+    onDecide,
+  });
   const criteria = profile.definition?.criteria;
   return (
     <>

@@ -12,7 +12,7 @@ import { HighlightsCard } from './highlights-card';
 import { useShortcuts } from './shortcuts';
 import { VoteButtons } from './vote-buttons';
 
-type Props = BallotOptions & {
+type Props = Omit<BallotOptions, 'subject'> & {
   study: Schemas['StudyView'];
   /** Shown above the study. */
   children?: ComponentChildren;
@@ -20,7 +20,7 @@ type Props = BallotOptions & {
 };
 
 export function Desk({ study, children, onNotRetrieved, ...options }: Props) {
-  const ballot = useBallot({ ...options, offersMaybe: true });
+  const ballot = useBallot({ ...options, subject: study.id, offersMaybe: true });
   const highlights = useHighlights();
   const criteria = options.profile.definition?.criteria;
   const [isWide] = useState(() => matchMedia('(min-width: 68rem)').matches);

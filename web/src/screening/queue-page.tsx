@@ -1,6 +1,6 @@
 // Screening one study after another.
 import type { QueuedVote, Schemas } from '@evidenced/client';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../context';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from '../work/nothing-left';
@@ -54,14 +54,7 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
   }, [end]);
 
   const last = steps.at(-1);
-  // Only for a new step: a study that cannot be retrieved makes none, and its message must stay.
   useMemo(() => last && lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice }), [last]);
-  const [notRetrievedCount, setNotRetrievedCount] = useState(0);
-  function passNotRetrieved(study: string) {
-    setNotRetrievedCount(notRetrievedCount + 1);
-    lastVotes.set(stage.id, { study, choice: 'notRetrieved' });
-    queue.pass();
-  }
   async function undo() {
     await queue.undo();
     if (steps.length === 0) lastVotes.delete(stage.id);
@@ -74,7 +67,7 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
       lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
       actions={
         <>
-          <LiveProgress stage={stage.id} version={steps.length + notRetrievedCount} />
+          <LiveProgress stage={stage.id} version={steps.length} />
           <a href={link('votes', stage.id)}>My votes</a>
         </>
       }
@@ -83,12 +76,11 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
         <Desk
           study={current.record}
           profile={profile.value}
-          subject={current}
           initial={current.initial}
           onDecide={(decision) => queue.decide(current, decision)}
           onSkip={(notes) => queue.skip(current, notes)}
           onUndo={undo}
-          onNotRetrieved={() => queue.current === current && passNotRetrieved(current.record.id)}
+          onNotRetrieved={() => queue.passNotRetrieved(current)}
         >
           {current.unavailable && (
             <Note tone="warn">

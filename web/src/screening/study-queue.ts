@@ -15,7 +15,13 @@ export type QueuedStudy = {
   turn: Promise<unknown>;
 };
 
-type Step = { study: QueuedStudy; choice: VoteChoice | 'skip'; entered: Entered } & ReturnType<Votes['add']>;
+/** `revert` undoes it on the server. */
+type Step = {
+  study: QueuedStudy;
+  choice: VoteChoice | 'skip' | 'notRetrieved';
+  entered?: Entered;
+  revert: () => Promise<unknown>;
+};
 
 const AHEAD = 3;
 const MAX_EXCEPTIONS = 100;
@@ -58,25 +64,26 @@ export class StudyQueue {
     this.#send(study, 'skip', { kind: 'skip', body: { notes } });
   }
 
+  /** Moves on from a study that has just been recorded as not retrieved. */
+  passNotRetrieved(study: QueuedStudy): void {
+    if (study !== this.current) return;
+    const request = { status: study.record.retrieval ?? 'sought', baseStatus: 'notRetrieved' } as const;
+    const revert = () => this.api.post('/studies/{study}/retrieval', { study: study.record.id }, request);
+    this.steps.push({ study: this.#leave(study), choice: 'notRetrieved', entered: study.initial, revert });
+    this.pass();
+  }
+
   /** Moves on from a study that is unavailable. */
   pass(): void {
     this.current = undefined;
     this.#advance();
   }
 
-  /** Withdraws the last vote or skip, and shows its study again. */
+  /** Reverts the last step, and shows its study again. */
   async undo(): Promise<void> {
     const step = this.steps.at(-1);
     if (!step) throw new Error('There is nothing to undo. Earlier votes can be changed under My votes.');
-    const { votes } = this.api.client;
-    if (votes.list(this.api.project).some(({ id, isDelayed }) => id === step.id && isDelayed))
-      throw new Error('Your last vote has not reached the server yet. You can undo it once it has.');
-    const sent = await step.sent;
-    if (sent.outcome !== 'Done') votes.discard(step.id);
-    else if (sent.receipt.decisionId) {
-      const body = { baseDecision: sent.receipt.decisionId };
-      await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(step.study), body);
-    }
+    await step.revert();
     this.steps.pop();
     if (this.#isClosed) return;
     if (this.current) this.#ahead.unshift(this.#leave(this.current));
@@ -102,8 +109,21 @@ export class StudyQueue {
     if (study !== this.current) return;
     const input = { ...this.#path(study), title: study.record.title, ...vote } as VoteInput;
     const turn = study.turn.then(() => study.claim?.stop());
-    this.steps.push({ study, choice, entered: vote.body, ...this.api.client.votes.add(input, turn) });
+    const added = this.api.client.votes.add(input, turn);
+    this.steps.push({ study, choice, entered: vote.body, revert: () => this.#withdraw(study, added) });
     this.pass();
+  }
+
+  async #withdraw(study: QueuedStudy, vote: ReturnType<Votes['add']>): Promise<void> {
+    const { votes } = this.api.client;
+    if (votes.list(this.api.project).some(({ id, isDelayed }) => id === vote.id && isDelayed))
+      throw new Error('Your last vote has not reached the server yet. You can undo it once it has.');
+    const sent = await vote.sent;
+    if (sent.outcome !== 'Done') votes.discard(vote.id);
+    else if (sent.receipt.decisionId) {
+      const body = { baseDecision: sent.receipt.decisionId };
+      await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(study), body);
+    }
   }
 
   #advance(): void {

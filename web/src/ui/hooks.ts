@@ -52,6 +52,19 @@ export function useAction(): Action {
   return { ...state, run };
 }
 
+const GLANCE_MS = 300;
+
+/** An action on an item that replaces another. It is busy until a person can have seen `item`, which must be defined. */
+export function useActionOn(item: unknown): Action {
+  const action = useAction();
+  const [seen, setSeen] = useState<unknown>();
+  useLayoutEffect(() => {
+    const timer = setTimeout(() => setSeen(item), GLANCE_MS);
+    return () => clearTimeout(timer);
+  }, [item]);
+  return seen === item ? action : { busy: true, error: null, run: async () => {} };
+}
+
 export function useWindowEvent<K extends keyof WindowEventMap>(
   type: K,
   listener: (event: WindowEventMap[K]) => void,
