@@ -35,6 +35,11 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][]): Noti
   const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
   const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
   if (notice.arrivals) return { sentence: `${stage} is completed, but new studies have entered it`, path: 'stages' };
+  if (notice.departure)
+    return {
+      sentence: `${stage} is completed, but a study with finished work has left it`,
+      path: notice.studyId ? `studies/${notice.studyId}` : 'stages',
+    };
   return NOTICES[notice.kind]?.(stage) ?? { sentence: notice.message };
 }
 
