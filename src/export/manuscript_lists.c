@@ -16,7 +16,7 @@
 
 #define CITATION_COLUMNS "Authors,Year,Title,Journal,Volume,Issue,Pages,DOI,PMID"
 
-/* Tags. Both lists label all kinds, so that no label is in both, and an update changes none. */
+/* Tags. */
 enum { INCLUDED = 1, EXCLUDED, EXCLUDED_PREVIOUSLY };
 
 /* Carried from run to run, in the file's arena. */

@@ -1,7 +1,8 @@
 /*
  * Unique study labels at the cut, the same in every export: a pass over all studies, one page a run.
  *
- * A study is included if it is in any stage that has a form. Only the labelled studies are kept in memory.
+ * A study is included if it is in any stage that has a form. Of the studies that are neither included nor tagged, only
+ * the number of namesakes is kept in memory.
  */
 #ifndef EVIDENCED_SRC_EXPORT_STUDY_LABELS_H
 #define EVIDENCED_SRC_EXPORT_STUDY_LABELS_H
@@ -15,6 +16,7 @@ enum { EVD_MOST_LABELLED_STUDIES = 200000 };
 struct evd_study_labels {
     struct evd_labelled_study *items; /* once complete: unique, and sorted by label */
     size_t count, capacity;
+    struct evd_uuid_map namesakes;
     struct evd_study_cursor after;
     bool is_complete;
     bool keeps_gone; /* removed and merged studies are candidates too */
@@ -32,6 +34,8 @@ struct evd_label_candidate {
 struct evd_label_page {
     const struct evd_workflow *workflow; /* at the cut */
     struct evd_label_candidate *items;
+    struct evd_study_batch all; /* the candidates, and the studies between them */
+    struct evd_arena *scratch;
     size_t count;
     struct evd_study_cursor after;
     bool has_more;

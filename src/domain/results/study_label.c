@@ -2,8 +2,8 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
-#include "evidenced/base/uuid_map.h"
 
+#include <assert.h>
 #include <utf8proc.h>
 
 enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26 };
@@ -129,7 +129,7 @@ static int compare_studies(const void *left, const void *right) {
         if (lower(a->label.bytes[i]) != lower(b->label.bytes[i]))
             return lower(a->label.bytes[i]) - lower(b->label.bytes[i]);
     if (a->label.size_bytes != b->label.size_bytes) return a->label.size_bytes < b->label.size_bytes ? -1 : 1;
-    if (a->is_included != b->is_included) return a->is_included ? -1 : 1;
+    if (a->rank != b->rank) return a->rank < b->rank ? -1 : 1;
     return (a->order > b->order) - (a->order < b->order);
 }
 
@@ -142,14 +142,29 @@ static struct evd_text lettered(struct evd_text label, size_t number, struct evd
     return evd_text_print(arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(label), letters + start);
 }
 
+void evd_study_label_count(struct evd_uuid_map *counts, struct evd_labelled_study *study, struct evd_arena *scratch) {
+    char *lowered = evd_arena_alloc(scratch, study->label.size_bytes);
+    for (size_t i = 0; i < study->label.size_bytes; i++)
+        lowered[i] = evd_ascii_lower(study->label.bytes[i]);
+    evd_uuid key = evd_uuid_derive("label", &(struct evd_text){lowered, study->label.size_bytes}, 1);
+    uint32_t *namesakes = evd_uuid_map_get(counts, key);
+    if (namesakes == NULL) {
+        namesakes = EVD_NEW_ARRAY(counts->arena, uint32_t, EVD_LABEL_GONE + 1);
+        evd_uuid_map_put(counts, key, namesakes);
+    }
+    study->namesakes = namesakes;
+    study->order = namesakes[study->rank]++;
+}
+
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena) {
     if (count > 1) qsort(studies, count, sizeof *studies, compare_studies);
-    for (size_t first = 0, end; first < count; first = end) {
-        for (end = first + 1; end < count; end++)
-            if (!evd_text_equal_ignoring_case(studies[first].label, studies[end].label)) break;
-        bool is_alone = end == first + 1 || (studies[first].is_included && !studies[first + 1].is_included);
-        for (size_t i = first + is_alone; i < end; i++)
-            studies[i].label = lettered(studies[i].label, i - first, arena);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_labelled_study *study = &studies[i];
+        size_t number = study->order;
+        assert(number < study->namesakes[study->rank]);
+        for (size_t rank = 0; rank < study->rank; rank++)
+            number += study->namesakes[rank];
+        if (number > 0 || study->namesakes[study->rank] > 1) study->label = lettered(study->label, number, arena);
     }
 }
 

@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_STUDY_LABEL_H
 #define EVIDENCED_DOMAIN_STUDY_LABEL_H
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/records/dictionary.h"
 
 /**
@@ -10,18 +11,27 @@
  */
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
 
+/* Namesakes get their letters in this order, so that records which are in no paper take none from those that are. */
+enum evd_label_rank { EVD_LABEL_IN_FORM, EVD_LABEL_SCREENED_IN, EVD_LABEL_OTHER, EVD_LABEL_GONE };
+
 struct evd_labelled_study {
     evd_uuid id, main_report; /* nil unless it is linked to one */
     struct evd_text label;
-    uint32_t order; /* in which the studies were added */
-    bool is_included;
-    uint8_t tag; /* the caller's */
+    enum evd_label_rank rank;
+    uint32_t order;            /* among its namesakes of that rank */
+    const uint32_t *namesakes; /* their number by rank, with this one */
+    uint8_t tag;               /* the caller's */
 };
 
 /**
- * Sort the studies by label, ignoring case and accents, and make the labels unique, ignoring ASCII case: namesakes get
- * a, b, … z, aa in the order they were added. Included studies come first and are lettered among themselves, so that
- * their labels do not depend on which others are in the list. New labels are in the arena.
+ * Count the study under its label, ignoring ASCII case, and set `order` and `namesakes`. Call it for every study of the
+ * project in the order they were added, so that a letter does not depend on which studies an export lists.
+ */
+void evd_study_label_count(struct evd_uuid_map *counts, struct evd_labelled_study *study, struct evd_arena *scratch);
+
+/**
+ * After that, sort any of the studies by label, ignoring case and accents, and give namesakes a, b, … z, aa. The first
+ * gets no letter if it is alone in its rank. New labels are in the arena.
  */
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena);
 

@@ -37,18 +37,25 @@ END_TEST
 
 START_TEST(namesakes_are_lettered_and_studies_that_are_not_included_come_last) {
     enum { MANY = 28 };
-    struct evd_labelled_study studies[4 + MANY] = {{.label = EVD_TEXT("Hart 1977"), .order = 0},
-                                                   {.label = EVD_TEXT("Hart 1977"), .order = 1, .is_included = true},
-                                                   {.label = EVD_TEXT("Abe 2001"), .order = 3, .is_included = true},
-                                                   {.label = EVD_TEXT("ABE 2001"), .order = 2, .is_included = true}};
+    struct evd_labelled_study studies[4 + MANY] = {{.label = EVD_TEXT("Hart 1977"), .rank = EVD_LABEL_OTHER},
+                                                   {.label = EVD_TEXT("Hart 1977")},
+                                                   {.label = EVD_TEXT("ABE 2001")},
+                                                   {.label = EVD_TEXT("Abe 2001")}};
+    struct evd_uuid_map counts;
     begin();
-    for (uint32_t i = 4; i < 4 + MANY; i++)
-        studies[i] = (struct evd_labelled_study){.label = EVD_TEXT("Li 2020"), .order = i, .is_included = true};
+    evd_uuid_map_init(&counts, &arena, MANY);
+    for (size_t i = 0; i < 4 + MANY; i++) {
+        if (i >= 4) studies[i].label = EVD_TEXT("Li 2020");
+        evd_study_label_count(&counts, &studies[i], &arena);
+    }
+    struct evd_labelled_study listed_alone = studies[0];
+    evd_study_labels_make_unique(&listed_alone, 1, &arena);
+    ck_assert_str_eq(listed_alone.label.bytes, "Hart 1977b");
     evd_study_labels_make_unique(studies, 4 + MANY, &arena);
     static const char *const first[] = {"ABE 2001a", "Abe 2001b", "Hart 1977", "Hart 1977b", "Li 2020a"};
     for (size_t i = 0; i < sizeof first / sizeof *first; i++)
         ck_assert_str_eq(studies[i].label.bytes, first[i]);
-    ck_assert(studies[2].is_included);
+    ck_assert(studies[2].rank == EVD_LABEL_IN_FORM);
     ck_assert_str_eq(studies[4 + 25].label.bytes, "Li 2020z");
     ck_assert_str_eq(studies[4 + 27].label.bytes, "Li 2020ab");
     end();
