@@ -1,4 +1,4 @@
-/* The PRISMA flow and its inputs, and agreement between reviewers. */
+/* The PRISMA flow and its inputs, the checks before publishing, and agreement between reviewers. */
 #include "definition.h"
 #include "file.h"
 
@@ -217,6 +217,62 @@ const struct evd_ctl_verb evd_ctl_verb_retrieval = {
                          EVD_CTL_TAKES(STUDY)),
     .summary = "Mark a study's full text as sought, retrieved or notRetrieved.",
     .run = set_retrieval,
+};
+
+static void show_finding(struct evd_ctl *ctl, const json_t *finding) {
+    static const char *const hidden[] = {"kind", "studies", "stageId", "formId", NULL};
+    static const struct evd_ctl_column columns[] = {{"STUDY", "id"}, {"LABEL", "label"}, {"TITLE", "title"}};
+    evd_ctl_show_object(ctl, finding, hidden);
+    evd_ctl_show_table(ctl, json_object_get(finding, "studies"), columns, sizeof columns / sizeof *columns);
+    evd_ctl_print_line("");
+}
+
+static enum evd_ctl_exit get_checks(struct evd_ctl *ctl) {
+    const struct evd_ctl_call call = flow_call(ctl, EVD_CTL_PATH_REVIEW_CHECKS, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    const json_t *findings = json_object_get(response.json, "findings");
+    json_int_t open_count = json_integer_value(json_object_get(response.json, "open"));
+    if (!evd_ctl_print_json(ctl, &response)) {
+        for (size_t i = 0; i < json_array_size(findings); i++)
+            show_finding(ctl, json_array_get(findings, i));
+        evd_ctl_print_line(evd_text_print(&ctl->arena, "Open findings: %lld.", open_count).bytes);
+    }
+    evd_ctl_answer_done(&response);
+    return open_count > 0 ? EVD_CTL_FOUND : EVD_CTL_DONE;
+}
+
+#define CHECKS_OPTIONS (FLOW_OPTIONS & ~EVD_CTL_TAKES(AS_OF))
+
+const struct evd_ctl_verb evd_ctl_verb_checks = {
+    EVD_CTL_PROJECT_VERB("checks", "", TEXT, 0, EVD_CTL_READING | CHECKS_OPTIONS, 0),
+    .summary = "List what to settle before the review is published.",
+    .details = "Exits with 6 while a finding is open.",
+    .run = get_checks,
+};
+
+static enum evd_ctl_exit accept_finding(struct evd_ctl *ctl) {
+    return evd_ctl_post(ctl, EVD_CTL_PATH_ACCEPT_FINDING, NULL,
+                        json_pack("{ss ss}", "findingId", evd_ctl_operand_id(ctl), "reason",
+                                  evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_checks_accept = {
+    EVD_CTL_PROJECT_VERB("checks accept", "FINDING", ID, 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(REASON)),
+    .summary = "Accept a finding as intended, until its facts change.",
+    .run = accept_finding,
+};
+
+static enum evd_ctl_exit reopen_finding(struct evd_ctl *ctl) {
+    return evd_ctl_post(ctl, EVD_CTL_PATH_REOPEN_FINDING, NULL,
+                        json_pack("{ss}", "findingId", evd_ctl_operand_id(ctl)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_checks_reopen = {
+    EVD_CTL_PROJECT_VERB("checks reopen", "FINDING", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Withdraw the acceptance of a finding.",
+    .run = reopen_finding,
 };
 
 static void add_agreement_row(json_t *rows, json_t *row) {

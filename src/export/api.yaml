@@ -218,6 +218,26 @@ operations:
       Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
       authors must add is in square brackets. The wording may change between releases.
     response: "Records were identified from Embase (n = 212; imported on 1 March 2026).\n"
+  ExportCodebookXlsx:
+    tag: Exports
+    summary: Export the codebook as a workbook
+    description: The table of `results-codebook.csv` as XLSX, with the limits of `results.xlsx`.
+    response: "(binary)"
+  ExportEffectsXlsx:
+    tag: Exports
+    summary: Export the effect table as a workbook
+    description: The table of `effects.csv` as XLSX, with the limits of `results.xlsx`.
+    response: "(binary)"
+  ExportLeftOutXlsx:
+    tag: Exports
+    summary: Export what is left out as a workbook
+    description: The table of `left-out.csv` as XLSX, with the limits of `results.xlsx`.
+    response: "(binary)"
+  ExportBiasTableXlsx:
+    tag: Exports
+    summary: Export risk-of-bias judgements as a workbook
+    description: The table of `risk-of-bias.csv` as XLSX, with the limits of `results.xlsx`.
+    response: "(binary)"
   ExportCharacteristicsCsv:
     tag: Exports
     summary: Export the table of study characteristics

@@ -1,4 +1,5 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
+#include "export/checks.h"
 #include "export/manuscript.h"
 #include "export/results.h"
 
@@ -72,6 +73,12 @@ EXPORT(excluded_csv, "ExportExcludedCsv", "exports/excluded-studies.csv", exclud
 EXPORT(excluded_xlsx, "ExportExcludedXlsx", "exports/excluded-studies.xlsx", excluded, XLSX(UPDATE));
 EXPORT(methods, "ExportMethods", "exports/methods.txt", methods, .content_type = "text/plain; charset=utf-8",
        .query = EVD_QUERY(&evd_parameter_bom, UPDATE));
+EXPORT(codebook_xlsx, "ExportCodebookXlsx", FORM("results-codebook.xlsx"), codebook, XLSX(&evd_parameter_as_of));
+EXPORT(effects_xlsx, "ExportEffectsXlsx", FORM("effects.xlsx"), effects, XLSX(&evd_parameter_as_of));
+EXPORT(left_out_xlsx, "ExportLeftOutXlsx", FORM("left-out.xlsx"), left_out, XLSX(&evd_parameter_as_of));
+EXPORT(bias_table_xlsx, "ExportBiasTableXlsx", FORM("risk-of-bias.xlsx"), bias_table, XLSX(&evd_parameter_as_of));
+EXPORT(checks, "GetChecks", "checks", checks, .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &evd_parameter_previous),
+       .answer = &evd_type_review_checks);
 EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.csv"), characteristics,
        CSV(&evd_parameter_as_of));
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,

@@ -49,6 +49,7 @@ struct evd_export_stream {
     struct evd_export_part part;
     struct evd_arena part_arena; /* reset for each file */
     struct evd_export_archive *archive;
+    struct evd_checks *checks;
 };
 
 extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,

@@ -507,7 +507,7 @@ static void pin_exports(void) {
     const struct evd_command *const *table = evd_command_table(&count);
     evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
     for (size_t i = 0; i < count; i++)
-        if (strstr(table[i]->path, "/exports/") != NULL)
+        if (strstr(table[i]->path, "/exports/") != NULL || table[i] == &evd_command_export_checks)
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nscan study 2\nscan form 2\nscan profile 0\nscan stage 2\nscan "
                      "deletedDefinition 0\n");

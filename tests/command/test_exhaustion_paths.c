@@ -175,6 +175,8 @@ static void look_at_sessions(const char *version) {
                                                        &evd_command_export_included_ris,
                                                        &evd_command_export_characteristics_csv,
                                                        &evd_command_export_characteristics_xlsx,
+                                                       &evd_command_export_codebook_xlsx,
+                                                       &evd_command_export_left_out_xlsx,
                                                        &evd_command_verify_project};
     struct evd_ids ids = extraction_ids(&house, shared.f);
     struct reply session = extraction_read(&house, shared.f, 1);
@@ -325,6 +327,9 @@ static void analyse(void) {
     ask_for(&evd_command_add_studies, ids, house.admin, 930005, "{\"studies\":[{\"title\":\"First\"}]}");
     evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
     view(&evd_command_export_effects, ids, house.admin);
+    view(&evd_command_export_effects_xlsx, ids, house.admin);
+    view(&evd_command_export_bias_table_xlsx, ids, house.admin);
+    view(&evd_command_export_checks, ids, house.admin);
     view(&evd_command_export_bias_table, ids, house.admin);
     view(&evd_command_export_traffic_light, ids, house.admin);
     view(&evd_command_export_bias_summary, ids, house.admin);

@@ -9,6 +9,7 @@ import { cluesOf, weigh } from '../../web/src/full-texts/clues.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, download, sees } from './browser.js';
+import { unfoldExports } from './exports.js';
 import { daemon, open, story } from './stories.js';
 
 const TITLE = 'Breathing exercises for adults with asthma';
@@ -174,5 +175,6 @@ story('full texts are attached and read', async () => {
 
   const archive = (name: string) => download(page, page, name).then(zip => zip.includes('files.csv'));
   await go('exports');
+  await unfoldExports(page);
   assert.deepEqual([await archive('ZIP'), await archive('ZIP with PDFs')], [false, true]);
 });

@@ -5,7 +5,6 @@ import { whyNotFinal } from '../../web/src/prisma/not-final.js';
 import { failureOf } from '../../web/src/api.js';
 import { actionOf } from '../../web/src/settings/entries.js';
 import { rayyanNames } from '../../web/src/import/file-options.js';
-import { gapsOf } from '../../web/src/exports/gaps.js';
 import { remedyOf } from '../../web/src/refusals.js';
 
 test('a refusal leads to the first page that the user may open', () => {
@@ -20,12 +19,6 @@ test('a bulk update that meets a study in use does not blame another file', () =
   const stopped = (result: object) => failureOf({ refusal: 'Locked', result } as Parameters<typeof failureOf>[0]).message;
   assert.equal(stopped({ bulkUpdate: { message: 'Some studies are in use.' } }), 'Some studies are in use.');
   assert.match(stopped({}), /^A file is being applied/);
-});
-
-test('a study is either exported or left out for one cause', () => {
-  assert.deepEqual(gapsOf({ inStage: 5, exported: 2, awaiting: 0, leftOut: { waiting: 1, gone: 0 } }), [[3, 'not fully extracted yet'], [1, 'undecided at screening again']]);
-  assert.deepEqual(gapsOf({ inStage: 4, exported: 2, awaiting: 1, leftOut: { retracted: 1 } }), [[1, 'awaiting comparison or approval'], [1, 'with retracted final answers']]);
-  assert.deepEqual(gapsOf({ inStage: 2, exported: 2, awaiting: 0 }), []);
 });
 
 test('PRISMA names what keeps its numbers from being final', () => {

@@ -9,6 +9,7 @@ import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, click, download, question, sees } from './browser.js';
 import { voteByKeys } from './keyboard.js';
+import { unfoldExports } from './exports.js';
 import { daemon, open, story } from './stories.js';
 
 const line = (page: Page, text: string) => page.locator('.textLayer > span', { hasText: text }).first();
@@ -76,6 +77,7 @@ story('a quote survives reload, reconciliation and export', async () => {
   await audit(lead, 'quotes-reconciliation');
   await Promise.all([lead.waitForResponse(response => response.url().endsWith('/complete') && response.ok()), click(lead, 'Publish')]);
   await lead.goto(`${daemon.api}/app/#${project}/exports`);
+  await unfoldExports(lead);
   const row = (hasText: string) => lead.getByRole('listitem').filter({ hasText });
   assert.deepEqual(cells(await download(lead, row('behind each answer'), 'Final'), 'answer/value', 'quote/page', 'quote/text'), [`120|2|${table}`, `60|2|${table}`]);
   assert.deepEqual(cells(await download(lead, row('Quotes for exclusions'), 'CSV'), 'quote/page', 'quote/text'), [`1|${mice}`]);

@@ -8,6 +8,7 @@ import { DICHOTOMOUS } from '../http/support/released-templates.js';
 import { complete, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { audit, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
+import { unfoldExports } from './exports.js';
 
 test('every template can be published, and a form of two of them shows its results', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
@@ -29,17 +30,17 @@ test('every template can be published, and a form of two of them shows its resul
 
   const page = await newProfile(browser);
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/exports?token=${review.admin.token}`);
-  await sees(page, 'Left out of the analysis: 2.');
-  assert.deepEqual(await page.getByRole('cell').allTextContents(), [
-    'Baker 2020', `${MARKUP}, "new", Death`, 'There are more events than participants.',
-    'Chen 2020', 'The study', 'The study has no final answers yet.']);
+  await unfoldExports(page);
   for (const name of [/Traffic lights/, /Summary/]) await page.getByRole('img', { name }).evaluate((image: any) => image.decode());
   assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Effect table' }), 'CSV'), /\nAbbott 2020,Death,.*,3,10,5,10,/);
-  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Codebook' }).click()]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Codebook', exact: true }).click()]);
   assert.match(saved.suggestedFilename(), /^\w.* - Results table - Codebook\.csv$/);
   assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Final answers' }), 'CSV'), /Study ID,Custom ID,/);
   await page.getByRole('button', { name: 'Show the methods' }).click();
   await page.locator('mark', { hasText: '[name the source]' }).waitFor();
   await audit(page, 'results');
+  await page.getByRole('link', { name: 'See the checks' }).click();
+  await sees(page.getByRole('listitem').filter({ hasText: 'Baker 2020' }), `${MARKUP}, "new", Death: There are more events than participants.`);
+  await sees(page.getByRole('listitem').filter({ hasText: 'Chen 2020' }), 'The study has no final answers yet.');
   assert.deepEqual(faults, []);
 });

@@ -7,6 +7,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { ctl } from '../http/support/integrity.js';
 import { attach, audit, card, click, download, faults, launch, newProfile, picture, question, sees, skip, textbox, visit } from './browser.js';
 import { press, tabTo, typeInto, voteByKeys } from './keyboard.js';
+import { unfoldExports } from './exports.js';
 import { searches } from './searches.js';
 
 const { included, disputed, studies, records } = searches;
@@ -206,8 +207,8 @@ async function updateForms(page: Page) {
 }
 
 async function reconcile(page: Page) {
-  await visit(page, 'Exports');
-  await sees(page, '2 studies awaiting comparison or approval');
+  await visit(page, 'Checks');
+  await sees(page, 'Included studies without usable final answers');
   await click(page, 'Compare or approve them');
   await click(page, 'Accept all that agree');
   await sees(page, 'Accepted 1 study; 1 with differences');
@@ -254,8 +255,9 @@ function columns(csv: string, ...names: string[]): string[] {
 
 async function checkExports(page: Page, decisions: number) {
   await visit(page, 'Exports');
-  await sees(page, 'The final answers cover 2 studies. None is left out.');
+  await sees(page, 'The checks found nothing to settle.');
   await look(page, 'exports');
+  await unfoldExports(page);
   assert.deepEqual(columns(await download(page, row(page, 'Results table'), 'CSV'), 'randomised', 'participants', 'country', 'arms', 'mean_score'), [
     'true|582|Chile|Review|21.5', 'true|648|Norway|Education|19.4', 'true|648|Norway|Usual care|17.1',
   ]);
@@ -324,7 +326,7 @@ story('one person does the same alone', async t => {
   await extract(ada, 1);
   await changeForm(ada);
   await updateForms(ada);
-  await visit(ada, 'Exports');
+  await visit(ada, 'Checks');
   await click(ada, 'Compare or approve them');
   await click(ada, 'Approve all');
   await sees(ada, 'Accepted 2 studies');

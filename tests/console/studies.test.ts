@@ -6,6 +6,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { approve, taskPath } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
 import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from './browser.js';
+import { unfoldExports } from './exports.js';
 
 test('the list keeps its filters and place for Back, and a study is managed from its page', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
@@ -102,6 +103,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await audit(page, 'audit-log');
 
   await visit(page, 'Exports');
+  await unfoldExports(page);
   await page.getByLabel('As of an earlier day').fill('2020-01-01');
   await sees(page, 'The downloads have the votes and answers of that day');
   const [request] = await Promise.all([page.waitForRequest(/screening\.csv/), click(page.getByRole('listitem').filter({ hasText: 'Screening results' }), 'CSV')]);

@@ -93,6 +93,8 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnVotes', 'getHighlights']],
   [['admin'], ['setHighlights']],
+  [['admin'], ['acceptFinding', 'reopenFinding']],
+  [['admin', 'reconciler'], ['getChecks', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
   [['admin'], [
     'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'listFences', 'releaseFence',

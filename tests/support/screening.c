@@ -29,6 +29,8 @@ char *screening_body(const struct evd_command *command) {
     if (command == &evd_command_duplicate_unit) return json_of(DUPLICATE, SOME_ID, SOME_ID);
     if (command == &evd_command_release_claim) return json_of("{'reviewerId':" SOME_ID "}");
     if (command == &evd_command_set_highlights) return json_of("{'baseVersion':0}");
+    if (command == &evd_command_accept_finding) return json_of("{'findingId':" SOME_ID ",'reason':'Intended'}");
+    if (command == &evd_command_reopen_finding) return json_of("{'findingId':" SOME_ID "}");
     return command->scope == EVD_WRITES_CLAIMS ? strdup("{}") : NULL;
 }
 
@@ -205,6 +207,8 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_list_own_votes, 2, 8, NULL);
     step(&run, &evd_command_set_highlights, 0, 5, json_of("{'baseVersion':0,'include':['trial']}"));
     step(&run, &evd_command_get_highlights, 1, 2, NULL);
+    step(&run, &evd_command_accept_finding, 0, 5, screening_body(&evd_command_accept_finding));
+    step(&run, &evd_command_reopen_finding, 0, 5, screening_body(&evd_command_reopen_finding));
     step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
     step(&run, &evd_command_get_progress, 0, 9, NULL);

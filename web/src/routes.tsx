@@ -4,6 +4,7 @@ import type { ComponentType } from 'preact';
 import { DefinitionsPage } from './forms/definitions';
 import { DuplicatesPage } from './duplicates/duplicates';
 import { ExportsPage } from './exports/exports';
+import { ChecksPage } from './checks/checks-page';
 import { PrismaPage } from './prisma/reports';
 import { StagesPage } from './stages/stages';
 import { TeamPage } from './team/team';
@@ -83,6 +84,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ['admin'] },
       { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
       { path: 'included', page: IncludedPage, label: 'Included' },
+      { path: 'checks', page: ChecksPage, label: 'Checks' },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
     ],
   },

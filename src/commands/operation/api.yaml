@@ -29,7 +29,7 @@ outcomes:
     do: Preview again and confirm the new impact, or publish without a preview.
   AlreadyDecided:
     means: Nothing was changed.
-    when: A change request was already approved or rejected, or an operation can no longer be cancelled.
+    when: A change request was already approved or rejected, a finding was already accepted, or an operation can no longer be cancelled.
     do: Read it again to see the decision.
   Cancelled:
     means: The operation was stopped before it finished.

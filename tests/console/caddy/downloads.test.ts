@@ -66,6 +66,7 @@ test('the console saves a whole download, and reports a cut or damaged one', { s
   }
   fault = 'none';
   await page.goto(`${project}/exports`);
+  await page.locator('summary', { hasText: 'Project' }).press('Enter');
   const row = page.locator('li, tr', { has: page.getByText('References', { exact: true }) });
   assert.equal((await download(page, row, 'CSV')).match(/Study \d+/g)?.length, 400);
   fault = 'cut';

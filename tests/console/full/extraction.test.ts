@@ -11,10 +11,9 @@ story('a lead runs an extraction: what an export leaves out, an assignment, a qu
   await review.addForm({ target: 1 }, [{ id: 'size', label: 'Participants', kind: 'integer' }]);
   await review.addStudies([{ title: 'Naps' }, { title: 'Shifts' }]);
   await body(ben.post(`${review.session()}/complete`, review.body({ size: 40 })));
-  const page = await open(admin, `/projects/${review.project}/exports`);
-  await sees(page, '1 study awaiting comparison or approval');
-  await sees(page, '1 study not fully extracted yet');
-  await audit(page, 'leading-exports');
+  const page = await open(admin, `/projects/${review.project}/checks`);
+  await sees(page, 'The study has no final answers yet.');
+  await audit(page, 'leading-checks');
   await click(page, 'Compare or approve them');
   await click(page, 'Assign');
   await click(page, 'Assign it');

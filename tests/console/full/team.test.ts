@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { Daemon } from '../../http/support/daemon.js';
 import { attach, audit, card, click, download, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from '../browser.js';
 import { voteByKeys } from '../keyboard.js';
+import { unfoldExports } from '../exports.js';
 import { TestProvider } from '../provider.js';
 
 const TRIAL = `Nurse-led education for adults with asthma ${MARKUP}`;
@@ -263,6 +264,7 @@ async function reconcile() {
 async function exportResults() {
   const row = (hasText: string) => ada.getByRole('listitem').filter({ hasText });
   await visit(ada, 'Exports');
+  await unfoldExports(ada);
   const answers = await download(ada, row('Final answers'), 'CSV');
   assert.ok(answers.includes(`randomised,648,"${POPULATION}",41.50,2014-03-01,false,,charity`), answers);
   assert.match(answers, /meanAge: Table 1.*Dropouts/s);

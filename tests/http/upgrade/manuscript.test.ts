@@ -22,5 +22,9 @@ testUpgrade('a review of a release gives the lists, characteristics and methods,
     /Embase \(n = 1; imported on.*screened by one reviewer \(n = 3\).*assessed by one reviewer \(n = 3\).*by two reviewers \(n = 2\).*await a decision \(n = 1\)/s);
   assert.deepEqual(cells(await file(`excluded-studies.csv?previous=${report.id}`), 'Study'), []);
   assert.match(await file(`methods.txt?previous=${report.id}`), /carried over from the earlier version of the review \(n = 2\)/);
+  const checks = () => body(review.admin.get(`${review.path}/checks`)), { findings } = await checks();
+  assert.deepEqual(findings.map(({ kind }: { kind: string }) => kind), ['undecided', 'leftOut']);
+  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: findings[1].id, reason: 'Excluded late' }));
+  assert.equal((await checks()).open, 1);
   await verified(review);
 });

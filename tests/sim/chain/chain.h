@@ -203,6 +203,9 @@ void chain_check_readers(struct chain *chain);
 void chain_check_files(struct chain *chain, const struct expected *expected);
 void chain_check_reports(struct chain *chain, const struct expected *expected);
 
+/** Compare the checks before publishing with what reaches a paper. Returns the number of findings. */
+size_t chain_check_findings(struct chain *chain, const struct expected *expected);
+
 /** Keep track of the studies that enter a completed stage, and return those that just did. */
 study_set chain_note_arrivals(struct chain_stage *stage, study_set counted);
 

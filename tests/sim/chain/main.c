@@ -219,6 +219,25 @@ START_TEST(a_saved_resolution_blocks_completion_only_while_it_has_candidates) {
 }
 END_TEST
 
+START_TEST(a_finished_review_has_no_findings_until_prisma_and_the_results_differ) {
+    struct chain chain;
+    const struct target at = open_with_extracted_study(&chain);
+    ck_assert(step_reconcile(&chain, at));
+    for (unsigned study = 1; study < chain.study_count; study++) {
+        chain_select(&chain, ABSTRACTS, study);
+        ck_assert(step_remove_study(&chain, (struct target){.study = study}));
+    }
+    struct expected expected = chain_expected(&chain);
+    ck_assert_uint_eq(chain_check_findings(&chain, &expected), 0);
+    ck_assert(step_add_spare_stage(&chain, at));
+    chain_select(&chain, ABSTRACTS, 0);
+    chain_must(&chain, &evd_command_set_retrieval, ADMIN, json_of("{'status':'notRetrieved'}"));
+    expected = chain_expected(&chain);
+    ck_assert_uint_gt(chain_check_findings(&chain, &expected), 0); /* the spare stage keeps it in the results */
+    delete_and_close(&chain);
+}
+END_TEST
+
 START_TEST(every_reader_agrees_about_every_study_and_every_stage_can_be_completed) {
     unsigned succeeded[ACTIONS] = {0};
     const char *only = getenv("CHAIN_SEED"), *count = getenv("CHAIN_SEEDS");
@@ -236,4 +255,5 @@ END_TEST
 
 EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_restore,
               a_saved_resolution_blocks_completion_only_while_it_has_candidates,
+              a_finished_review_has_no_findings_until_prisma_and_the_results_differ,
               every_reader_agrees_about_every_study_and_every_stage_can_be_completed)

@@ -208,6 +208,7 @@ void chain_check_reports(struct chain *chain, const struct expected *expected) {
     if (turn == 0) check_gold_manifest(chain, expected, exported_gold);
     if (turn == 1) check_answers(chain, expected);
     if (turn == 2) check_blinded_votes(chain, expected);
+    if (turn == 2) (void)chain_check_findings(chain, expected);
     if (turn == 3) chain_check_files(chain, expected);
     if (turn == 4 && chain->citation_count > 0)
         chain_check_citation(chain, &chain->citations[chain->step / TURNS % chain->citation_count]);

@@ -86,6 +86,7 @@ static const struct {
     {120, "importSource"},
     {121, "externalStep"},
     {122, "flowReport"},
+    {36, "findingAcceptance"},
     {123, "flowChunk"},
     {124, "importedFile"},
     {112, "studyFile"},

@@ -7,7 +7,9 @@ export type Files = Pick<ProjectApi, 'file'>;
 export const filesAsOf = (api: Files, asOf?: string): Files => ({
   file: (path, ids, query) =>
     api.file(path, ids, Object.assign({ asOf }, query)).catch((error: unknown) => {
-      throw asOf && problemOf(error, 'NotFound') ? new Error('This did not exist yet on that day.') : error;
+      throw asOf && problemOf(error, 'NotFound')
+        ? new Error('This did not exist yet on that day.', { cause: error })
+        : error;
     }),
 });
 
@@ -21,10 +23,11 @@ export type DownloadRow<Scope> = { title: string; about: string; files: Download
 
 export const extensionOf = (name: string): string => name.replace(/^.*\./, '');
 
+export const safeName = (part = ''): string => [...part.replace(/[\\/:*?"<>|\s]+/g, ' ')].slice(0, 50).join('').trim();
+
 /** What a download is saved as, such as `Extraction - Results table - Codebook.csv`. Safe on every file system. */
 export function savedName(parts: (string | undefined)[], name: string): string {
-  const safe = (part = '') => [...part.replace(/[\\/:*?"<>|\s]+/g, ' ')].slice(0, 50).join('').trim();
-  return `${parts.map(safe).filter(Boolean).join(' - ')}.${extensionOf(name)}`;
+  return `${parts.map(safeName).filter(Boolean).join(' - ')}.${extensionOf(name)}`;
 }
 
 // Excel and Word need the byte order mark to read accents.

@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { LeftOut } from './left-out';
 import { Choice, Download } from '../ui/controls';
-import { Card, Loaded, Note, Page } from '../ui/layout';
+import { Card, Loaded, Page } from '../ui/layout';
 import { useQueryState } from '../ui/location';
 import { useRead } from '../ui/query';
 import { BiasFigures } from './bias-figures';
@@ -18,8 +17,9 @@ import {
 } from './downloads';
 import { FlowScope, useAsOf } from '../prisma/flow-scope';
 import { MethodsDraft } from './methods-draft';
-import { Omissions } from './omissions';
-import { hasEffects, hasJudgements, resultDownloads } from './results-downloads';
+import { Fold } from './fold';
+import { PaperCard } from './paper-card';
+import { hasJudgements, resultDownloads } from './results-downloads';
 
 function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string }) {
   return (
@@ -51,7 +51,6 @@ function FormExports({ scope, name, version }: { scope: FormScope; name: string;
       {(questions) => (
         <>
           <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
-          {isCurrent && (hasEffects(questions) || hasJudgements(questions)) && <Omissions form={form} />}
           {isCurrent && hasJudgements(questions) && <BiasFigures form={form} />}
         </>
       )}
@@ -68,43 +67,44 @@ export function ExportsPage() {
   const asOf = useAsOf();
   const scope = { api: filesAsOf(api, asOf), names, readable };
   return (
-    <Page
-      title="Exports"
-      actions={
-        <>
-          <Choice checked={names} onChange={() => setNames(!names)}>
-            Include reviewers’ names
-          </Choice>
-          <Choice checked={!readable} onChange={() => setReadable(!readable)}>
-            Column names for scripts
-          </Choice>
-        </>
-      }
-    >
+    <Page title="Exports">
+      <PaperCard previous={previous} day={asOf} />
       <FlowScope />
-      {asOf && <Note>The downloads have the votes and answers of that day. Titles and names are today’s.</Note>}
-      <Card title="For the manuscript">
-        <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
-        <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
-      </Card>
-      <Card title="Project">
-        {hasRole('reviewer') && (
-          <small>
-            Because you also review, these files leave out others’ votes on studies that are still undecided.
-          </small>
-        )}
-        <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
-      </Card>
-      <Loaded from={forms}>
-        {(items) =>
-          items.map(({ id, name, publishedVersion }) => (
-            <Card key={id} title={name}>
-              {publishedVersion && !asOf && <LeftOut form={id} />}
-              <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
-            </Card>
-          ))
+      <Card
+        title="Single files"
+        actions={
+          <>
+            <Choice checked={names} onChange={() => setNames(!names)}>
+              Include reviewers’ names
+            </Choice>
+            <Choice checked={!readable} onChange={() => setReadable(!readable)}>
+              Column names for scripts
+            </Choice>
+          </>
         }
-      </Loaded>
+      >
+        <Fold title="For the manuscript" about="lists of studies, and the methods">
+          <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
+          <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
+        </Fold>
+        <Loaded from={forms}>
+          {(items) =>
+            items.map(({ id, name, publishedVersion }) => (
+              <Fold key={id} title={name} about="answers, results and quotes">
+                <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
+              </Fold>
+            ))
+          }
+        </Loaded>
+        <Fold title="Project" about="the whole review, references and screening">
+          {hasRole('reviewer') && (
+            <small>
+              Because you also review, these files leave out others’ votes on studies that are still undecided.
+            </small>
+          )}
+          <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
+        </Fold>
+      </Card>
     </Page>
   );
 }

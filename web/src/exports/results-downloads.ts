@@ -7,8 +7,8 @@ export const FIGURES = [
   { name: 'risk-of-bias-summary.svg', label: 'Summary' },
 ] as const;
 
-type Table = 'results.csv' | 'results.xlsx' | 'results-codebook.csv' | 'effects.csv' | 'left-out.csv';
-type Name = Table | 'analysis.R' | 'risk-of-bias.csv' | 'risk-of-bias-robvis.csv' | (typeof FIGURES)[number]['name'];
+type Table = `${'results' | 'results-codebook' | 'effects' | 'left-out' | 'risk-of-bias'}.${'csv' | 'xlsx'}`;
+type Name = Table | 'analysis.R' | 'risk-of-bias-robvis.csv' | (typeof FIGURES)[number]['name'];
 
 const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
   name,
@@ -52,17 +52,23 @@ const CHARACTERISTICS: DownloadRow<FormScope> = {
 const RESULTS: DownloadRow<FormScope> = {
   title: 'Results table',
   about: 'All reconciled data as one flat table, for R, Stata or Excel.',
-  files: [file('results.xlsx'), file('results.csv'), file('results-codebook.csv', 'Codebook')],
+  files: [
+    file('results.xlsx'),
+    file('results.csv'),
+    file('results-codebook.csv', 'Codebook'),
+    file('results-codebook.xlsx', 'Codebook for Excel'),
+  ],
 };
 const EFFECTS: DownloadRow<FormScope> = {
   title: 'Effect table',
   about: 'One row per comparison, outcome and time, ready for metafor. The R script draws its forest plots.',
-  files: [file('effects.csv'), file('analysis.R', 'R script')],
+  files: [file('effects.xlsx'), file('effects.csv'), file('analysis.R', 'R script')],
 };
 const JUDGEMENTS: DownloadRow<FormScope> = {
   title: 'Risk of bias',
   about: 'A table, its variant for robvis 0.3.0, and two figures in SVG.',
   files: [
+    file('risk-of-bias.xlsx'),
     file('risk-of-bias.csv'),
     file('risk-of-bias-robvis.csv', 'For robvis'),
     ...FIGURES.map(({ name, label }) => file(name, label)),
@@ -71,7 +77,7 @@ const JUDGEMENTS: DownloadRow<FormScope> = {
 const LEFT_OUT: DownloadRow<FormScope> = {
   title: 'Left out',
   about: 'Each study or result that these files leave out, and why.',
-  files: [file('left-out.csv')],
+  files: [file('left-out.xlsx'), file('left-out.csv')],
 };
 
 export const resultDownloads = (questions: Question[]): DownloadRow<FormScope>[] =>

@@ -1,6 +1,8 @@
 // The PRISMA diagram.
 import { ok } from '../api';
 import { useProject } from '../context';
+import { ChecksNote } from '../checks/checks-note';
+import { pngOf } from '../exports/png';
 import { Button, Download, Field, Form, textOf } from '../ui/controls';
 import { dateTime } from '../ui/format';
 import { useQueryState } from '../ui/location';
@@ -35,6 +37,9 @@ export function PrismaPage() {
       lead="The flow of records through the review, counted from your imports and decisions."
       actions={
         <div class="row">
+          <Download name="prisma.png" load={() => svg().then(pngOf)}>
+            Download PNG
+          </Download>
           <Download name="prisma.svg" load={svg}>
             Download SVG
           </Download>
@@ -44,6 +49,7 @@ export function PrismaPage() {
         </div>
       }
     >
+      {!report && !asOf && <ChecksNote />}
       {!report && <FlowScope />}
       <Loaded from={page}>
         {([{ flow, report: frozen }, diagram]) => (

@@ -45,6 +45,8 @@ const ACTIONS: Record<string, string | null> = {
   DeleteProfile: 'Deleted screening criteria',
   ReviseProfilePolicy: 'Changed which earlier votes count',
   SetHighlights: 'Changed the highlighted terms',
+  AcceptFinding: 'Accepted a finding of the checks',
+  ReopenFinding: 'Reopened a finding of the checks',
   CreateStage: 'Added a stage',
   RenameStage: 'Renamed a stage',
   DeleteStage: 'Deleted a stage',

@@ -88,11 +88,17 @@ export function Form({ submit, onSubmit, onInput, inline, danger, children }: Fo
   );
 }
 
-export function Download({ name, load, children }: Children & { name: string; load: () => Promise<Blob> }) {
+type DownloadProps = Children & Pick<ButtonProps, 'kind'> & { name: string; load: () => Promise<Blob> };
+
+export function Download({ name, load, kind, children }: DownloadProps) {
   async function save() {
     const href = URL.createObjectURL(await load());
     Object.assign(document.createElement('a'), { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   }
-  return <Button onClick={save}>{children}</Button>;
+  return (
+    <Button kind={kind} onClick={save}>
+      {children}
+    </Button>
+  );
 }

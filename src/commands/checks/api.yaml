@@ -1,0 +1,58 @@
+tags:
+  Checks: What to settle before a review is published. See docs/api/checks.md.
+
+operations:
+  GetChecks:
+    tag: Checks
+    summary: Check the review before publishing
+    description: |
+      Lists what is unfinished, doubtful or inconsistent, by the rules of the PRISMA flow and the exports. It reads the whole
+      project, and shows nothing that blinding hides from the caller.
+    response: {asOf: "2026-03-01T09:30:00.000Z", open: 1, findings: [{id: &finding 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, kind: retracted, title: Included studies that are retracted, effect: They count as included., studyCount: 1, studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, title: "RETRACTED: A trial"}]}]}
+  AcceptFinding:
+    tag: Checks
+    summary: Accept a finding as intended
+    description: |
+      The finding stays listed with the reason, but is no longer open. When its facts change, it has another id and is open
+      again. An id that no finding has accepts nothing.
+    request: {findingId: *finding, reason: Kept for a sensitivity analysis.}
+    response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
+  ReopenFinding:
+    tag: Checks
+    summary: Withdraw the acceptance of a finding
+    description: The audit log keeps the reason. `NotFound` if the finding is not accepted.
+    request: {findingId: *finding}
+    response: *stored
+
+types:
+  accept_finding_request:
+    description: The finding to accept.
+    members: {findingId: The finding's id., reason: Why it is intended.}
+  reopen_finding_request:
+    description: The finding to reopen.
+    members: {findingId: The finding's id.}
+  finding_study:
+    description: A study that a finding names.
+    members: {id: The study., label: Its short name in the exports., title: The start of its title.}
+  acceptance_view:
+    description: An administrator accepted the finding.
+    members: {reason: Why it is intended., actorId: Who accepted it., at: When it was accepted.}
+  review_finding:
+    description: One thing to settle or accept.
+    members:
+      id: A digest of the finding's facts.
+      kind: One of the kinds in docs/api/checks.md. Later releases may add kinds.
+      title: The kind in words.
+      effect: What findings of this kind do to the results.
+      detail: What is particular to this finding.
+      stageId: The stage in which it is settled.
+      formId: The form that it concerns.
+      studyCount: How many studies it concerns.
+      studies: The first 100 of them.
+      accepted: Absent while the finding is open.
+  review_checks:
+    description: The checks before publishing.
+    members:
+      asOf: The time of the checks. As `asOf` of the exports and the flow, it gives files that agree with each other.
+      open: The number of findings that are not accepted.
+      findings: All findings, by kind.

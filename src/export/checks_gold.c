@@ -1,0 +1,201 @@
+/* Checks of gold: against its candidates, against its quotes, and what the exports for analysis leave out. */
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/quoted_number.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/resolution.h"
+#include "evidenced/workflow/review.h"
+#include "evidenced/workflow/study_update.h"
+#include "export/checks.h"
+#include "export/results.h"
+
+#include <assert.h>
+
+enum { COMPARISONS_PER_RUN = 20, SHOWN_BYTES = 200 };
+
+static struct evd_text shortened(struct evd_text text, struct evd_arena *arena) {
+    if (text.size_bytes <= SHOWN_BYTES) return text;
+    text = evd_text_cut(text, SHOWN_BYTES);
+    return evd_text_print(arena, EVD_TEXT_FMT "…", EVD_TEXT_ARG(text));
+}
+
+/* The same for the same answer in a later snapshot, so that a correction elsewhere leaves an acceptance alone. */
+static evd_uuid facts_of(const struct evd_annotation_revision *revision) {
+    evd_uuid facts = revision->head;
+    evd_checklist_add_fact(&facts, revision->digest);
+    return facts;
+}
+
+/* Gold against its candidates. */
+
+struct gold_page {
+    const struct evd_gold_head *const *heads;
+    size_t count;
+};
+
+static struct evd_text value_text(const struct evd_question *question, const struct evd_answer_value *value,
+                                  struct evd_arena *arena) {
+    struct evd_text text = evd_dataset_value_text(value, arena);
+    for (size_t i = 0; i < question->options.count; i++)
+        if (evd_text_equal(question->options.items[i].id, text)) return question->options.items[i].label;
+    return shortened(text, arena);
+}
+
+static void check_candidates(struct evd_call *call, struct evd_checks *checks, const struct evd_workflow *workflow,
+                             const struct evd_gold_head *head) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_study *study;
+    const struct evd_form *form;
+    const struct evd_gold_snapshot *gold;
+    EVD_WANT(call, STUDY, head->study, &study);
+    EVD_WANT(call, FORM, head->form, &form);
+    EVD_WANT(call, GOLD_SNAPSHOT, head->snapshot, &gold);
+    evd_reader_fetch(call);
+    if (form == NULL || gold == NULL || gold->retraction.size_bytes > 0) return;
+    if (!evd_position_counts(evd_study_form_position(workflow, head->form, study, arena))) return;
+    if (!evd_view_sees_form_work(call, workflow, study, head->form)) return;
+    const struct evd_contradictions found = evd_gold_contradictions_read(call, study, form, gold);
+    for (size_t i = 0; i < found.count; i++) {
+        const struct evd_question *question = found.items[i].question;
+        struct evd_text final = value_text(question, &found.items[i].gold->value, arena),
+                        agreed = value_text(question, found.items[i].agreed, arena);
+        struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_GOLD_DIFFERS,
+                                              .form = head->form,
+                                              .study = head->study,
+                                              .facts = facts_of(found.items[i].gold)};
+        observed.detail = evd_text_print(
+            arena, EVD_TEXT_FMT ": the final answer is “" EVD_TEXT_FMT "”, but every reviewer says “" EVD_TEXT_FMT "”.",
+            EVD_TEXT_ARG(question->label), EVD_TEXT_ARG(final), EVD_TEXT_ARG(agreed));
+        evd_checklist_add_fact(&observed.facts, evd_dataset_value_text(found.items[i].agreed, arena));
+        evd_checks_note(checks, observed);
+    }
+}
+
+static void gold_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct gold_page *page = EVD_CALL_STATE(call, gold_page);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    struct evd_scan scan = {
+        .index = EVD_INDEX_gold_heads, .after_id = stream->part.after.id, .limit = COMPARISONS_PER_RUN};
+    if (!evd_uuid_is_nil(scan.after_id)) scan.after = stream->checks->after;
+    evd_reader_scan(call, &scan, &page->heads, &page->count);
+    for (size_t i = 0; i < page->count; i++) {
+        if (!evd_uuids_contain(stream->checks->forms, page->heads[i]->form)) continue;
+        struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        check_candidates(call, stream->checks, workflow, page->heads[i]);
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
+static bool gold_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct gold_page *page = call->state;
+    (void)out;
+    if (page->count < COMPARISONS_PER_RUN) return false;
+    const struct evd_gold_head *last = page->heads[page->count - 1];
+    stream->checks->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = last->study};
+    stream->checks->after[1] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = last->form};
+    stream->part.after.id = last->base.id;
+    return true;
+}
+
+const struct evd_export_source evd_source_check_gold = {.read = gold_read, .write = gold_write};
+
+/* One form's results. */
+
+static void note(const struct evd_results_page *page, const struct evd_result_study *study,
+                 struct evd_checklist_case observed) {
+    observed.form = page->stream->part.form;
+    observed.study = study->labelled->id;
+    evd_checks_note(page->stream->checks, observed);
+}
+
+static void add_item(struct evd_buffer *list, struct evd_text item) {
+    if (item.size_bytes == 0) return;
+    if (list->size_bytes > 0) evd_buffer_print(list, ", ");
+    evd_buffer_add_text(list, shortened(item, list->arena));
+}
+
+static void add_unless_quoted(struct evd_buffer *list, const struct evd_annotation_revision *revision,
+                              struct evd_text number) {
+    struct evd_arena_mark mark = evd_arena_mark(list->arena);
+    bool is_quoted = number.size_bytes == 0;
+    for (size_t i = 0; i < revision->quotes.count && !is_quoted; i++)
+        is_quoted = evd_text_has_number(revision->quotes.items[i].text, number, list->arena);
+    evd_arena_rewind(list->arena, mark);
+    if (!is_quoted) add_item(list, number);
+}
+
+static void check_quotes(const struct evd_results_page *page, const struct evd_result_study *study,
+                         const struct evd_element *element, const struct evd_dataset_answer *answer) {
+    const struct evd_annotation_revision *revision = answer->revision;
+    struct evd_buffer missing, detail;
+    if (revision->quotes.count == 0) return;
+    evd_buffer_init(&missing, page->arena, SHOWN_BYTES);
+    if (answer->question->kind == EVD_QUESTION_INTEGER || answer->question->kind == EVD_QUESTION_DECIMAL)
+        add_unless_quoted(&missing, revision, evd_dataset_value_text(&revision->value, page->arena));
+    for (size_t i = 0; revision->value.kind == EVD_ANSWER_POINTS && i < revision->value.points.count; i++) {
+        add_unless_quoted(&missing, revision, revision->value.points.items[i].average);
+        add_unless_quoted(&missing, revision, revision->value.points.items[i].error);
+    }
+    if (missing.size_bytes == 0) return;
+    evd_buffer_init(&detail, page->arena, EVD_KIB);
+    add_item(&detail, answer->question->label);
+    for (; element != NULL; element = element->parent)
+        add_item(&detail, element->name);
+    struct evd_text numbers = shortened(evd_buffer_text(&missing), page->arena),
+                    quote = shortened(revision->quotes.items[0].text, page->arena);
+    evd_buffer_print(&detail, ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),
+                     EVD_TEXT_ARG(quote));
+    note(page, study,
+         (struct evd_checklist_case){
+             .kind = EVD_CHECKLIST_NOT_IN_QUOTE, .detail = evd_buffer_text(&detail), .facts = facts_of(revision)});
+}
+
+static void note_omission(const struct evd_results_page *page, const struct evd_result_study *study,
+                          const struct evd_omission *omission) {
+    bool lacks_gold = omission->reason == EVD_OMITTED_NO_GOLD || omission->reason == EVD_OMITTED_RETRACTED ||
+                      omission->reason == EVD_OMITTED_SPLIT;
+    struct evd_buffer detail;
+    evd_buffer_init(&detail, page->arena, SHOWN_BYTES);
+    add_item(&detail, omission->subject.arm);
+    add_item(&detail, omission->subject.outcome);
+    add_item(&detail, omission->subject.time);
+    add_item(&detail, omission->subject.subgroup);
+    evd_buffer_print(&detail, "%s%s", detail.size_bytes > 0 ? ": " : "", evd_omission_sentence(omission->reason));
+    note(page, study,
+         (struct evd_checklist_case){.kind = lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT,
+                                     .facts = study->entry == NULL ? evd_uuid_nil() : study->entry->version_id,
+                                     .detail = evd_buffer_text(&detail)});
+}
+
+/* Another correction or query is a new fact. */
+static void note_doubt(const struct evd_results_page *page, const struct evd_result_study *study) {
+    const struct evd_export_entry *entry = study->entry;
+    assert(entry != NULL); /* only exported gold has a state */
+    const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(entry->study), entry->gold->form);
+    const struct evd_uuids queries = evd_task_find(entry->study, entry->gold->form)->queries;
+    struct evd_checklist_case observed = {.kind = study->reason == EVD_OMITTED_OUTDATED ? EVD_CHECKLIST_GOLD_OUTDATED
+                                                                                        : EVD_CHECKLIST_GOLD_QUERIED,
+                                          .facts = entry->version_id};
+    for (size_t i = 0; summary != NULL && i < summary->members.count; i++)
+        evd_checklist_add_fact(&observed.facts,
+                               evd_text_print(page->arena, "%lld", (long long)summary->members.items[i].version_seq));
+    for (size_t i = 0; i < queries.count; i++)
+        evd_checklist_add_fact(&observed.facts, evd_uuid_part(&queries.items[i]));
+    note(page, study, observed);
+}
+
+static void check_result(struct evd_results_page *page, const struct evd_result_study *study) {
+    struct evd_omission *omissions = NULL;
+    if (study->reason == EVD_OMITTED_OUTDATED || study->reason == EVD_OMITTED_QUERIED)
+        note_doubt(page, study);
+    else
+        for (size_t i = 0, count = evd_results_omissions(page, study, &omissions); i < count; i++)
+            note_omission(page, study, &omissions[i]);
+    for (size_t at = 0; at < study->elements.count; at++)
+        for (size_t i = 0; i < study->elements.items[at].answer_count; i++)
+            check_quotes(page, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
+}
+
+const struct evd_result_format evd_checks_result_format = {.study = check_result};
+const struct evd_export_source evd_source_check_results = {
+    .read = evd_results_read, .refuse = evd_results_refuse, .write = evd_results_write};

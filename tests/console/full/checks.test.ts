@@ -1,0 +1,71 @@
+// A lead goes through the checks, and downloads everything for the paper.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { strFromU8, unzipSync } from 'fflate';
+import { Daemon } from '../../http/support/daemon.js';
+import { approve } from '../../http/support/gold.js';
+import { cells, flatten, questions } from '../../http/support/results.js';
+import { Review } from '../../http/support/review.js';
+import { body, Screening } from '../../http/support/screening.js';
+import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from '../browser.js';
+
+async function extracted(daemon: Daemon): Promise<Review> {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await review.addForm({ target: 1 }, questions);
+  await body(review.admin.finish(`${review.path}/stages/${review.stage}/settings`, { body: { baseVersion: 1, requiresInclude: screening.profile } }));
+  await review.addStudies(['Møller', 'Baker', 'Chen'].map((authors, at) => ({ title: `${at === 1 ? 'RETRACTED: ' : ''}Early walking after hip surgery, trial ${at + 1}`, authors, year: 2020 })));
+  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '27/138 and 31/138 patients died' }];
+  for (const [at, deaths] of [72, 27].entries()) {
+    const instances = [{ arm: 'Walking', control: false, n: 138, deaths }, { arm: 'Rest', control: true, n: 138, deaths: 31 }];
+    const answers = flatten({ blinding: 'a', overall: 'b', arm: { instances } }).map(answer => ({ ...answer, quotes }));
+    await body(screening.decide(ada, review.studies[at]!, 'include'));
+    await body(ada.post(`${review.session(review.studies[at])}/complete`, review.body({}, { answers })));
+  }
+  await approve(review);
+  return review;
+}
+
+test('findings lead to their remedy, and the paper’s files say which were accepted', { skip }, async t => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+  t.after(() => Promise.all([browser.close(), daemon.done()]));
+  const review = await extracted(daemon), page = await newProfile(browser);
+  async function paper() {
+    const [file] = await Promise.all([page.waitForEvent('download'), click(page, 'Download everything')]);
+    return unzipSync(readFileSync(await file.path()));
+  }
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/prisma?token=${review.admin.token}`);
+  await sees(page, '3 findings to settle');
+  await click(page, 'See the checks');
+  await click(page, 'List the studies');
+  await page.getByRole('link', { name: /trial 3/ }).waitFor();
+  await page.goBack();
+  await click(page, 'Open the comparison');
+  await sees(page, 'No differences left');
+  await page.goBack();
+  await click(card(page, 'Included studies that are retracted'), 'Accept…');
+  await page.getByLabel('Reason').fill(`For a sensitivity analysis ${MARKUP}`);
+  await click(page, 'Accept it');
+  await sees(card(page, 'Accepted'), 'Baker 2020');
+  await audit(page, 'checks');
+
+  await visit(page, 'Exports');
+  await sees(page, '2 findings to settle');
+  await audit(page, 'paper');
+  const files = await paper(), file = (name: string) => files[Object.keys(files).find(path => path.endsWith(name))!]!;
+  assert.match(strFromU8(file('README.txt')), /2 open findings.*72 is not in.*Accepted: .*Baker 2020.*Reason: For a sensitivity/s);
+  assert.deepEqual(cells(strFromU8(file('for-R/effects.csv')), 'study', 'ai'), ['Baker 2020|27', 'Møller 2020|72']);
+  assert.match(strFromU8(unzipSync(file('effects.xlsx'))['xl/worksheets/sheet1.xml']!), /Møller 2020.*<v>72<\/v>/);
+  const png = Buffer.from(file('prisma.png'));
+  assert.equal(png.toString('latin1', 1, 4), 'PNG');
+  assert.ok(png.readUInt32BE(16) > 1800, 'wide enough to print');
+
+  await page.getByLabel('As of an earlier day').fill('2020-01-01');
+  await sees(page, 'answers of that day');
+  assert.match(strFromU8((await paper())['README.txt']!), /effects\.xlsx is left out/);
+  await visit(page, 'Checks');
+  await click(page, 'Reopen');
+  await sees(page, '3 open findings');
+  assert.deepEqual(faults, []);
+});

@@ -1,0 +1,130 @@
+// The checks before publishing.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import type { Schemas } from './support/caller.js';
+import { Chain } from './support/chain.js';
+import { Daemon } from './support/daemon.js';
+import { Extraction } from './support/extraction.js';
+import { importCsv } from './support/flow.js';
+import { approve, choose, reconcile } from './support/gold.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { find, paper, read } from './support/merging.js';
+import { closeScreening, ranked } from './support/ranking.js';
+import { cells, exported, flatten, questions } from './support/results.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+const single = { agreement: { mode: 'single' } } as const;
+const checks = (review: Review, caller = review.admin): Promise<Schemas['ReviewChecks']> => body(caller.get(`${review.path}/checks`));
+const ofKind = async (review: Review, kind: string) => (await checks(review)).findings.filter(each => each.kind === kind);
+const open = async (review: Review, caller = review.admin) => (await checks(review, caller)).findings.filter(({ accepted }) => !accepted)
+  .map(({ kind, studies }) => [kind, ...studies.map(({ title }) => title).sort()].join(' '));
+
+test('doubtful gold is found, and an acceptance lasts until the facts change', async () => {
+  const made = await Extraction.done(daemon, 4), { review } = made, { admin } = review;
+  const token = `${dataOf(daemon)}/admin.token`, accept = `${review.path}/checks/accept`;
+  writeFileSync(token, admin.token, { mode: 0o600 });
+  const verb = (status: number, ...words: string[]) => ctl(['checks', ...words, '--project', review.project, '--server', daemon.api, '--token-file', token], status);
+  assert.deepEqual(await open(review), ['noGold 0 1 2 3']);
+  await approve(review);
+  assert.equal(verb(0), 'Open findings: 0.\n');
+
+  await made.change(0, { n: 44 });
+  await made.query(1);
+  await made.vote(2, 'exclude', made.fullTexts);
+  assert.deepEqual(await open(review), ['goldDiffers 0', 'goldOutdated 0', 'goldQueried 1', 'leftOut 2']);
+  assert.match(verb(6), /Participants: the final answer is “100”, but every reviewer says “44”.*0 n\.d\..*Open findings: 4/s);
+  const ids = (await checks(review)).findings.map(({ id }) => id), findingId = ids[0]!;
+  await admin.refused('ValidationFailed', 'POST', accept, { body: { findingId, reason: ' ' } });
+  const race = await Promise.all(['One', 'Two'].map(reason => admin.post(accept, { findingId, reason })));
+  assert.deepEqual(race.map(({ status }) => status).sort(), [200, 409]);
+  assert.equal((await checks(review)).findings[0]!.accepted!.reason, race[0]!.status === 200 ? 'One' : 'Two');
+  for (const id of ids.slice(1)) verb(0, 'accept', id, '--reason', 'Intended');
+  assert.match(verb(0), /Intended/);
+
+  await made.change(0, { n: 45 });
+  await made.query(1);
+  assert.deepEqual(await open(review), ['goldDiffers 0', 'goldOutdated 0', 'goldQueried 1']);
+  await reconcile(admin, made.task(0), choose({ n: 40 }));
+  verb(0, 'reopen', ids[3]!);
+  assert.deepEqual(await open(review), ['goldDiffers 0', 'goldQueried 1', 'leftOut 2']);
+  await body(admin.post(`${review.path}/checks/reopen`, { findingId }));
+  await admin.refused('NotFound', 'POST', `${review.path}/checks/reopen`, { body: { findingId } });
+  await verified(review);
+});
+
+test('screening is checked without showing a blinded caller any vote', async () => {
+  const { review, abstracts, fullText, ada, ben } = await Chain.ready(daemon, 1, 'dual'), blinded = await review.member('reviewer', 'reconciler');
+  await body(abstracts.decide(ada, review.studies[0]!, 'exclude'));
+  await review.addStudies(['maybe', 'split', 'waiting', 'sure'].map((title, at) => ({ title, keywords: 'Humans', pmid: `${at + 1}` })));
+  const [maybe, split, waiting, sure] = review.studies.slice(-4) as [string, string, string, string];
+  for (const study of [maybe, split, waiting, sure]) await body(abstracts.decide(ada, study, 'include', { unsure: true }));
+  for (const person of [ada, ben]) {
+    await body(person.ask('PUT', '/v1/me', { body: { name: person === ada ? 'Ada Roy' : 'ada roy' } }));
+    await body(fullText.decide(person, maybe, 'include', { unsure: true }));
+    await body(fullText.decide(person, sure, 'include', { unsure: person === ada }));
+    await body(fullText.decide(person, split, person === ada ? 'include' : 'exclude'));
+  }
+  await importCsv(review, 'pmid,title,keywords\n4,sure,Retracted Publication\n', '?source=PubMed');
+  assert.deepEqual(await open(review), ['retracted sure', 'onlyMaybes maybe', 'sameName maybe split sure', 'undecided waiting', 'conflict split', 'noGold maybe sure']);
+  const { findings } = await checks(review, blinded);
+  await body(fullText.decide(ada, waiting, 'exclude'));
+  assert.deepEqual((await checks(review, blinded)).findings, findings);
+
+  const panel = await Screening.add(review, { agreement: { mode: 'majority', reviewers: 3 } });
+  for (const person of [ada, ben]) await body(panel.decide(person, waiting, person === ada ? 'include' : 'exclude'));
+  assert.match((await ofKind(review, 'flowWarning'))[0]!.detail!, /not put screening in one order/);
+  assert.ok((await open(review)).includes('sameName maybe split sure waiting'));
+  assert.ok((await open(review, blinded)).includes('sameName maybe split sure'));
+});
+
+test('numbers are compared with their quotes, and left-out results are findings, over several pages', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, questions);
+  await review.addStudies(Array.from({ length: 130 }, (_, at) => ({ title: `${at}` })));
+  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: 'Three of 138 died' }];
+  for (const [at, study] of review.studies.slice(0, 21).entries()) {
+    const arms = [{ arm: 'Drug', control: false, n: 138, deaths: at === 0 ? 183 : 3 }, { arm: 'Placebo', control: true, n: 138, deaths: 3 }];
+    const answers = flatten({ blinding: 'a', overall: 'a', arm: { instances: arms } }).map(answer => ({ ...answer, quotes }));
+    await body(ada.post(`${review.session(study)}/complete`, review.body({}, { answers })));
+  }
+  await approve(review);
+  const { findings } = await checks(review);
+  assert.deepEqual(findings.map(({ kind, studyCount, studies }) => `${kind} ${studyCount} ${studies.length}`),
+    ['notInQuote 1 1', 'flowMismatch 130 100', 'undecided 130 100', 'noGold 109 100', 'leftOut 1 1']);
+  assert.equal(findings[0]!.detail, 'Deaths, Drug: 183 is not in “Three of 138 died”');
+  assert.equal(cells(await exported(review, 'left-out.csv'), 'reason').length, 110);
+  for (const name of ['effects', 'left-out', 'risk-of-bias', 'results-codebook']) assert.match(await exported(review, `${name}.xlsx`), /^PK/);
+});
+
+test('an unchecked pair and a forced stop are found', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const screening = await Screening.add(review, single, { order: 'priority' });
+  await review.addStudies([paper(1), { ...paper(1), year: 2016 }, paper(2)]);
+  await find(review);
+  assert.deepEqual((await ofKind(review, 'duplicates'))[0]!.studies.map(({ id }) => id).sort(), review.studies.slice(0, 2).sort());
+  await body(review.admin.post(`${review.path}/duplicates/${(await read(review, 'duplicates')).items[0].id}/reject`, {}));
+  await body(screening.decide(ada, review.studies[2]!, 'include'));
+  await ranked(screening);
+  await closeScreening(screening, { baseVersion: 1, force: true });
+  assert.deepEqual(await open(review), ['stopUnsupported']);
+});
+
+test('a label names the same paper in every export and in the checks', async () => {
+  const chain = await Chain.ready(daemon, 1), { review, fullText, ada, ben } = chain;
+  for (const title of ['kept', 'early', 'late']) await review.addStudies([{ title, authors: 'Lee A', year: 2020 }]);
+  const [, early, late] = review.studies.slice(-3);
+  for (const study of review.studies.slice(-3)) await chain.include(study);
+  for (const person of [ada, ben]) await chain.extract(person, late!, 'complete');
+  await approve(review);
+  for (const study of [early!, late!]) await body(fullText.decide(ada, study, 'exclude', { baseDecision: (await fullText.read(ada, study)).own!.id }));
+  assert.deepEqual(cells((await review.admin.get(`${review.path}/exports/excluded-studies.csv`)).text, 'Study', 'Title'), ['Lee 2020b|early', 'Lee 2020c|late']);
+  assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'study', 'reason'), ['Lee 2020|noGold', 'Lee 2020c|notIncluded']);
+  assert.deepEqual((await ofKind(review, 'leftOut'))[0]!.studies, [{ id: late, label: 'Lee 2020c', title: 'late' }]);
+});

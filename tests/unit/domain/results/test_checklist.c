@@ -1,0 +1,87 @@
+#include "../forms.h"
+#include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/results/checklist.h"
+#include "evidenced/domain/studies/quoted_number.h"
+
+START_TEST(a_number_is_found_in_any_spelling_but_not_inside_another) {
+    static const struct {
+        const char *quote, *number;
+        bool is_found;
+    } cases[] = {
+        {"27/138 died", "138", true},  {"27/138 died", "13", false},
+        {"27/138 died", "38", false},  {"12.1 (3.40)", "3.4", true},
+        {"12.1", "12", false},         {"12.1", "1", false},
+        {"n = 44.", "44", true},       {"71·5", "71.5", true},
+        {"71,5", "71.5", true},        {"r = .45", "0.45", true},
+        {"r = .45", "45", false},      {"−3.2", "-3.2", true},
+        {"−3.2", "3.2", false},        {"3.2", "-3.2", false},
+        {"1.2–3.4", "3.4", true},      {"1.2–3.4", "-3.4", false},
+        {"5%-9%", "9", true},          {"1,234,567", "1234567", true},
+        {"1,234", "234", false},       {"1.234", "1234", false},
+        {"954 412", "954412", true},   {"954 412", "412", true},
+        {"954 412", "954", true},      {"p=1e-04", "0.0001", true},
+        {"30.5±7.5", "7.5", true},     {"Forty-two men", "42", true},
+        {"Forty-two men", "2", false}, {"Twelve", "12", true},
+        {"no deaths", "0", true},      {"often", "10", false},
+        {"a word", "-1", false},       {"", "0", false},
+    };
+    begin();
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        ck_assert_msg(evd_text_has_number(evd_text_from(cases[i].quote), evd_text_from(cases[i].number), &arena) ==
+                          cases[i].is_found,
+                      "%s in %s", cases[i].number, cases[i].quote);
+    end();
+}
+END_TEST
+
+START_TEST(a_retraction_needs_the_mark_of_a_publisher_or_database) {
+    static const struct {
+        const char *title, *keywords;
+        bool is_retracted;
+    } cases[] = {
+        {" RETRACTED: A trial", "", true},
+        {"RETRACTED ARTICLE: A trial", "", true},
+        {"WITHDRAWN: A trial", "", true},
+        {"A trial (Retracted article. See vol. 3)", "", true},
+        {"A trial [Retracted]", "", true},
+        {"A trial", "Humans; Retracted Publication", true},
+        {"Retracted rotator cuff tears", "retraction", false},
+        {"Retraction of canines: a trial", "", false},
+        {NULL, NULL, false},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct evd_study_row row = {.title = evd_text_from(cases[i].title),
+                                          .keywords = evd_text_from(cases[i].keywords)};
+        ck_assert_msg(evd_reference_is_retracted(&row) == cases[i].is_retracted, "case %zu", i);
+    }
+}
+END_TEST
+
+/* The last finding, after a case for each study from `first` to `last`. */
+static const struct evd_checklist_finding *last_finding(enum evd_checklist_kind kind, int first, int last) {
+    struct evd_checklist *checklist = evd_checklist_new(&arena);
+    for (int step = first < last ? 1 : -1, i = first; i != last + step; i += step) {
+        struct evd_checklist_case observed = {.kind = kind};
+        evd_checklist_add_fact(&observed.study, evd_text_print(&arena, "%d", i));
+        evd_checklist_add(checklist, observed);
+    }
+    return checklist->findings[kind][checklist->counts[kind] - 1];
+}
+
+START_TEST(an_id_covers_the_cases_beyond_the_limits_in_any_order) {
+    begin();
+    const struct evd_checklist_finding *group = last_finding(EVD_CHECKLIST_UNDECIDED, 1, 400);
+    ck_assert_int_eq(group->study_count, 400);
+    ck_assert_uint_eq(group->studies.count, EVD_MOST_NAMED_STUDIES);
+    ck_assert(evd_uuid_equal(group->id, last_finding(EVD_CHECKLIST_UNDECIDED, 400, 1)->id));
+    ck_assert(!evd_uuid_equal(group->id, last_finding(EVD_CHECKLIST_UNDECIDED, 1, 401)->id));
+    const struct evd_checklist_finding *rest = last_finding(EVD_CHECKLIST_LEFT_OUT, 1, 400);
+    ck_assert_int_eq(rest->study_count, 400 - EVD_MOST_FINDINGS_OF_KIND);
+    ck_assert(!evd_uuid_equal(rest->id, last_finding(EVD_CHECKLIST_LEFT_OUT, 1, 401)->id));
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: checks before publishing", a_number_is_found_in_any_spelling_but_not_inside_another,
+              a_retraction_needs_the_mark_of_a_publisher_or_database,
+              an_id_covers_the_cases_beyond_the_limits_in_any_order)
