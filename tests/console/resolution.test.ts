@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { suggestPairs } from '../../web/src/conflicts/resolution-pairs.js';
-import { choose, finalAnswers, openKeys, pair, withoutHidden, type Resolution, type Row } from '../../web/src/conflicts/resolution.js';
+import { amend, choose, finalAnswers, openKeys, pair, withoutHidden, type Resolution, type Row } from '../../web/src/conflicts/resolution.js';
 import { FormTree, keyOf, type Question } from '../../web/src/extraction/tree.js';
 import { QUESTIONS, Trial, type Changes } from '../http/support/corrections.js';
 import { Daemon } from '../http/support/daemon.js';
@@ -125,3 +125,9 @@ for (let seed = 1; seed <= Number(process.env['EVIDENCED_SEEDS'] ?? 4); seed++)
     await run.reconcile('complete');
     await verified(run.trial.review);
   });
+
+test('a note on a choice that the reviewers have since corrected leaves it open', () => {
+  const place = { question: 'total' }, rows = [{ ...place, agreed: true, changed: true, values: [] }] as Row[];
+  const stale = { answers: [{ ...place, value: 40 }] } as Resolution;
+  assert.deepEqual([40, 44].map(value => openKeys(rows, amend(stale, place, value, 'Table 2')).size), [1, 0]);
+});

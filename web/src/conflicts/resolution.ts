@@ -80,6 +80,14 @@ export function choose(
   return { ...resolution, answers, withdrawn, confirmed };
 }
 
+/** As `choose`, for typing. A new note or quote does not confirm a choice that the reviewers have since corrected. */
+export const amend: typeof choose = (resolution, place, value, ...rest) => {
+  const before = resolution.answers.find((answer) => keyOf(answer) === keyOf(place));
+  const chosen = choose(resolution, place, value, ...rest);
+  const keepsValue = before !== undefined && JSON.stringify(before.value) === JSON.stringify(value);
+  return keepsValue ? { ...chosen, confirmed: resolution.confirmed } : chosen;
+};
+
 /** Makes the row's instance the other's, under the other's name. */
 export function pair(resolution: Resolution, row: Row, other: Row): Resolution {
   const [instance, sameAs] = [elementOf(row)!, elementOf(other)!];

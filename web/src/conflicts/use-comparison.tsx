@@ -8,7 +8,7 @@ import { Candidates } from './candidates';
 import { Differences } from './differences';
 import { InstanceDifferences } from './instance-differences';
 import type { Reconciling } from './reconciling';
-import { choose, decidedKeys, finalAnswers, openKeys, type Row } from './resolution';
+import { amend, choose, decidedKeys, finalAnswers, openKeys, type Row } from './resolution';
 import type { ResolutionDraft } from './resolution-draft';
 import { suggestPairs } from './resolution-pairs';
 
@@ -29,7 +29,7 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
   const { rows, candidates, ownCandidate } = opened.comparison;
   const form = useForm(questions, {
     read: () => finalAnswers(rows, autosave.resolution),
-    write: (...change) => autosave.set(choose(autosave.resolution, ...change)),
+    write: (...change) => autosave.set(amend(autosave.resolution, ...change)),
     writeAll(edits) {
       const { resolution } = autosave;
       autosave.set(edits.reduce((rest, edit) => choose(rest, edit, edit.value, edit.notes, edit.quotes), resolution));
