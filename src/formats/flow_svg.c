@@ -13,6 +13,7 @@ static const char yellow[] = "#ffc000", grey[] = "#dcdcdc", blue[] = "#a9c9ec";
 struct diagram {
     const struct evd_flow_count *counts;
     struct evd_buffer *out;
+    int text_width;
     struct evd_svg_block boxes[ROWS][COLUMNS]; /* one without text is not drawn */
     int left[COLUMNS], top[ROWS + 1];
     bool has_previous, has_other;
@@ -85,7 +86,7 @@ static void fill(struct diagram *diagram) {
         if (box->height == 0) {
             const char *heading =
                 line->column == MAIN_SIDE ? "Records removed before screening" : "Records identified from";
-            box->width = BOX_WIDTH - 2 * PADDING;
+            box->width = diagram->text_width;
             evd_buffer_init(&box->markup, diagram->out->arena, EVD_KIB);
             if (indent > 0) evd_svg_paragraph(box, 0, evd_text_from(heading), ":");
         }
@@ -181,11 +182,12 @@ static void draw_phase(const struct diagram *diagram, enum row first, enum row l
     draw_band(diagram->out, bottom - diagram->top[first], blue, label);
 }
 
-void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out) {
+static void write_diagram(const struct evd_flow *flow, int text_width, struct evd_buffer *out) {
     const struct evd_flow_count *counts = flow->counts.items;
     struct diagram diagram = {
         .counts = counts,
         .out = out,
+        .text_width = text_width,
         .has_previous = !evd_uuid_is_nil(flow->previous) ||
                         counts[EVD_FLOW_PREVIOUS_STUDIES].n + counts[EVD_FLOW_PREVIOUS_REPORTS].n > 0,
         .has_other = counts[EVD_FLOW_WEBSITES].n + counts[EVD_FLOW_ORGANISATIONS].n + counts[EVD_FLOW_CITATIONS].n > 0};
@@ -214,4 +216,13 @@ void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out) {
             "<text x=\"%d\" y=\"%d\" font-style=\"italic\">Review in progress: the numbers are not final.</text>\n",
             diagram.left[MAIN], height - MARGIN);
     evd_buffer_add_text(out, EVD_TEXT("</svg>\n"));
+}
+
+/* Lines are measured in Arial. DejaVu Sans, its widest usual fallback, takes up to a fifth more. */
+void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out) {
+    write_diagram(flow, (BOX_WIDTH - 2 * PADDING) * 5 / 6, out);
+}
+
+void evd_flow_write_svg_for_arial(const struct evd_flow *flow, struct evd_buffer *out) {
+    write_diagram(flow, BOX_WIDTH - 2 * PADDING, out);
 }

@@ -19,22 +19,19 @@ static struct character character_at(struct evd_text text, size_t at) {
     return (struct character){code, (size_t)size};
 }
 
-/* An estimate on the wide side for Arial and its widest usual fallback, DejaVu Sans, in hundredths of an em. */
+/* An estimate on the wide side for Arial and its usual fallbacks, in hundredths of an em. */
 static int width_of(int32_t code) {
     utf8proc_category_t category = utf8proc_category(code);
     if (code < 0x80) {
-        if (strchr("'ijl", code) != NULL) return 28;
-        if (strchr(" ,./:;I|", code) != NULL) return 34;
-        if (strchr("!()-[]frt", code) != NULL) return 41;
-        if (strchr("cs", code) != NULL) return 55;
-        if (strchr("#&+<=>^w~", code) != NULL) return 84;
-        if (strchr("%@MWm", code) != NULL) return EM;
-        return category == UTF8PROC_CATEGORY_LU ? 79 : 64;
+        if (strchr(" !',./:;I[]fijlt|", code) != NULL) return 28;
+        if (strchr("()-r", code) != NULL) return 34;
+        if (strchr("%@MWm", code) != NULL) return 95;
+        return category == UTF8PROC_CATEGORY_LU || code == 'w' || code == '&' ? 75 : 56;
     }
     if (utf8proc_charwidth(code) == 0 && category != UTF8PROC_CATEGORY_MC) return 0;
     if (category == UTF8PROC_CATEGORY_SO) return 125;
     if (code >= 0x900) return EM;
-    return category == UTF8PROC_CATEGORY_LU ? 90 : 70;
+    return category == UTF8PROC_CATEGORY_LU ? 85 : 65;
 }
 
 /* The end of the line that starts at `start`. Subtracts its width from *room if it is the last line. */

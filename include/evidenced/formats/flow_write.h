@@ -8,6 +8,9 @@
 /** The flow diagram: shapes and text only, with no script, style sheet or link. */
 void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out);
 
+/** The same with longer lines, which fit only in Arial. Reports that were frozen with them keep their bytes. */
+void evd_flow_write_svg_for_arial(const struct evd_flow *flow, struct evd_buffer *out);
+
 /** The input table of the PRISMA2020 R package, followed by any non-zero counts it needs to add up. */
 void evd_flow_write_csv(const struct evd_flow *flow, struct evd_buffer *out);
 

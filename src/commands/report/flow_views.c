@@ -67,7 +67,8 @@ static void render(struct evd_call *call, void (*write_flow)(const struct evd_fl
 }
 
 static void svg_derive(struct evd_call *call) {
-    render(call, evd_flow_write_svg);
+    const struct evd_flow_report *report = ((const struct evd_flow_reads *)call->state)->report;
+    render(call, report == NULL || report->fits_wide_fonts ? evd_flow_write_svg : evd_flow_write_svg_for_arial);
 }
 
 static void csv_derive(struct evd_call *call) {

@@ -148,6 +148,7 @@ static void freeze_derive(struct evd_call *call) {
     struct evd_flow_report report = {.base.id = evd_made_id("flowReport", call->ids.project, call->command_id, 0),
                                      .name = request->name,
                                      .flow = state->flow,
+                                     .fits_wide_fonts = true,
                                      .digest = evd_flow_digest(state->flow, evd_call_arena(call)),
                                      .actor = call->caller,
                                      .at = call->now_ms};

@@ -27,6 +27,3 @@ export async function expectFlow(review: Review, expected: Record<string, number
 
 export const importCsv = (review: Review, text: string, query = ''): Promise<Schemas['OperationView']> =>
   body(review.admin.finish(`${review.path}/imports${query}`, { text, headers: { 'Content-Type': 'text/csv' } }));
-
-/** A diagram's words and numbers, without its layout. Other formats are returned unchanged. */
-export const withoutLayout = (file: string): string => file.startsWith('<svg') ? file.replace(/<[^>]*>|\s/g, '') : file;

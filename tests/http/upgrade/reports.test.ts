@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { expectFlow, importCsv, withoutLayout } from '../support/flow.js';
+import { expectFlow, importCsv } from '../support/flow.js';
 import { ctl } from '../support/locks.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
@@ -25,7 +25,7 @@ testUpgrade('the flow of a release is corrected, and its frozen report keeps its
   await body(admin.post(`${path}/prisma/steps`, { kind: 'metaAnalysisStudies', count: 50 }));
   assert.equal((await expectFlow(review, { excluded_other: 1, records_screened: 1 })).complete, true);
   const { id } = await body(admin.post(`${path}/prisma/reports`, { name: 'Submitted' }));
-  const frozen = () => Promise.all(['prisma?', 'prisma.svg?', 'prisma.csv?', 'prisma/studies?count=excluded_other&'].map(async route => withoutLayout((await admin.get(`${path}/${route}report=${id}`)).text)));
+  const frozen = () => Promise.all(['prisma?', 'prisma.svg?', 'prisma.csv?', 'prisma/studies?count=excluded_other&'].map(async route => (await admin.get(`${path}/${route}report=${id}`)).text));
   const released = await frozen();
   await body(admin.post(`${path}/enrolment`, { enrolled: false }));
   await upgrade(daemon);

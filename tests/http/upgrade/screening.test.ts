@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { until } from '../locks/cluster.js';
-import { expectFlow, withoutLayout } from '../support/flow.js';
+import { expectFlow } from '../support/flow.js';
 import { republishProfile } from '../support/publishing.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
@@ -20,7 +20,7 @@ testUpgrade('a voided adjudication, a tie and a moved reason are corrected, and 
   await expectFlow(review, { new_studies: 0, 'dbr_excluded/People': 1 }, query);
   assert.deepEqual(await screening.conflicts(), []);
   const { id } = await body(admin.post(`${path}/prisma/reports${query}`, { name: 'Submitted' }));
-  const frozen = () => Promise.all(['', '.csv', '.svg'].map(async type => withoutLayout((await admin.get(`${path}/prisma${type}?report=${id}`)).text)));
+  const frozen = () => Promise.all(['', '.csv', '.svg'].map(async type => (await admin.get(`${path}/prisma${type}?report=${id}`)).text));
   const before = await frozen();
 
   await upgrade(daemon);
