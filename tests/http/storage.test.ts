@@ -163,6 +163,19 @@ test('on a full disk the nightly backup deletes old ones, but not the last good 
   assert.deepEqual(backups(), [good, damaged], stderr);
 });
 
+test('a backup of a store that has lost a file says so, and does not displace the one that has it', embedded, async context => {
+  const { daemon, review, study, data } = await start(context), bytes = pdf(), backups = () => readdirSync(`${data}/backups`).sort();
+  await body(upload(review, review.admin, study, bytes));
+  assert.equal(nightly(daemon).status, 0);
+  rmSync(pathOf(review, bytes));
+  assert.match(nightly(daemon).stderr, /has lost full texts/);
+  const [good, lacking] = backups();
+  assert.match(ctl(['restore', `${data}/backups/${lacking}`, '--data', `${data}/restored`]), /Damaged full texts in the backup: 1,/);
+  if (!await setReserve(daemon, free => 1.3 * free)) return context.skip('the disk is too large');
+  assert.notEqual(nightly(daemon).status, 0);
+  assert.deepEqual(backups(), [good, lacking]);
+});
+
 test('on MongoDB the nightly backup says that it does nothing', { skip: !onMongoDB }, async context => {
   const { status, stdout } = nightly((await start(context)).daemon);
   assert.deepEqual([status, stdout.includes('mongodump')], [0, true]);

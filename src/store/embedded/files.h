@@ -57,6 +57,12 @@ enum evd_store_status evd_file_chunk_load(const struct evd_embedded *store, cons
  */
 int64_t evd_file_content_size(const struct evd_embedded *store, const rocksdb_readoptions_t *options, const char *name);
 
+typedef enum evd_store_status evd_content_visitor(void *self, const struct evd_key *key, struct evd_image content);
+
+/** Visits each content record of the store, until a visit fails. Call inside the gate. */
+enum evd_store_status evd_contents_each(const struct evd_embedded *store, const rocksdb_readoptions_t *options,
+                                        evd_content_visitor *visit, void *self);
+
 /** Deletes the files that have no content record. False: some may be left, so call again. Call inside the gate. */
 bool evd_files_collect(struct evd_embedded *store);
 

@@ -1,6 +1,7 @@
 /*
  * The inventory of a backup: a line "SHA256 SIZE NAME" for each file, then "end COUNT". RocksDB takes a truncated
  * manifest or log for the result of a crash, and would open an incomplete copy without an error.
+ * A line "lost NAME" stands for a full text that was already missing or truncated in the store.
  */
 #include "files.h"
 
@@ -12,7 +13,7 @@
 
 enum { READ_BYTES = 16 << 10, LINE_BYTES = 512 };
 
-static const char content_prefix[] = EVD_FILES_DIRECTORY "/";
+static const char content_prefix[] = EVD_FILES_DIRECTORY "/", lost_prefix[] = "lost ";
 
 static bool hash_file(int directory, const char *name, char ret_digest[EVD_DIGEST_TEXT_BYTES + 1]) {
     uint8_t bytes[READ_BYTES];
@@ -34,6 +35,7 @@ static bool hash_file(int directory, const char *name, char ret_digest[EVD_DIGES
 struct listing {
     const struct evd_session *session;
     rocksdb_readoptions_t *latest;
+    const char *directory;
     FILE *out;
     size_t count;
 };
@@ -73,15 +75,38 @@ static bool list_directory(struct listing *listing, const char *path, file_liste
     return is_listed;
 }
 
+static enum evd_store_status list_if_lost(void *self, const struct evd_key *key, struct evd_image content) {
+    struct listing *listing = self;
+    char project[EVD_UUID_TEXT_BYTES + 1], name[LINE_BYTES], path[PATH_MAX];
+    struct stat status;
+    int64_t size_bytes = evd_document_number(content, "sizeBytes");
+    bool is_uploaded =
+        evd_document_number(content, "chunkCount") * evd_document_number(content, "chunkBytes") >= size_bytes;
+    if (!is_uploaded || size_bytes == 0) return EVD_STORE_OK;
+    evd_uuid_format(key->project, project);
+    (void)snprintf(name, sizeof name, "%s%s-%.64s", content_prefix, project, evd_document_text(content, "sha256"));
+    if (!evd_path_join(listing->directory, name, path)) return EVD_STORE_UNAVAILABLE;
+    if (stat(path, &status) == 0 && status.st_size == size_bytes) return EVD_STORE_OK;
+    listing->count++;
+    return fprintf(listing->out, "%s%s\n", lost_prefix, name) > 0 ? EVD_STORE_OK : EVD_STORE_UNAVAILABLE;
+}
+
+static bool list_lost(struct listing *listing) {
+    const struct evd_session *session = listing->session;
+    enum evd_store_status status = evd_contents_each(session->store, session->read_options, list_if_lost, listing);
+    if (status == EVD_STORE_CORRUPT) errno = EIO;
+    return status == EVD_STORE_OK;
+}
+
 bool evd_inventory_write(const struct evd_session *session, const char *directory) {
     char path[PATH_MAX];
     FILE *out = evd_path_join(directory, EVD_INVENTORY_NAME, path) ? fopen(path, "wxe") : NULL;
     if (out == NULL) return false;
-    struct listing listing = {.session = session, .latest = evd_read_options_new(), .out = out};
+    struct listing listing = {.session = session, .latest = evd_read_options_new(), .directory = directory, .out = out};
     bool is_written = list_directory(&listing, directory, list_database_file) &&
                       evd_path_join(directory, EVD_FILES_DIRECTORY, path) &&
-                      list_directory(&listing, path, list_content) && fprintf(out, "end %zu\n", listing.count) > 0 &&
-                      fflush(out) == 0 && fsync(fileno(out)) == 0;
+                      list_directory(&listing, path, list_content) && list_lost(&listing) &&
+                      fprintf(out, "end %zu\n", listing.count) > 0 && fflush(out) == 0 && fsync(fileno(out)) == 0;
     rocksdb_readoptions_destroy(listing.latest);
     return fclose(out) == 0 && is_written;
 }
@@ -110,6 +135,13 @@ static bool refuse(const char *name, const char *fault, char ret_message[EVD_EMB
         name, fault);
 }
 
+static void warn_of_damage(const char *name, size_t *damaged_count, char ret_message[EVD_EMBEDDED_ERROR_BYTES]) {
+    (void)snprintf(ret_message, EVD_EMBEDDED_ERROR_BYTES,
+                   "Damaged full texts in the backup: %zu, such as %.200s. `evidencectl verify` names them; upload "
+                   "them again.",
+                   ++*damaged_count, name);
+}
+
 /* All backups on a disk share a full text's bytes, so refusing for changed ones would refuse every backup. */
 static bool check_entry(int directory, const struct entry *entry, size_t *damaged_count,
                         char ret_message[EVD_EMBEDDED_ERROR_BYTES]) {
@@ -122,10 +154,7 @@ static bool check_entry(int directory, const struct entry *entry, size_t *damage
     if (is_read && strcmp(digest, entry->digest) == 0) return true;
     if (strncmp(entry->name, content_prefix, sizeof content_prefix - 1) != 0)
         return refuse(entry->name, is_read ? "has the wrong SHA-256" : "cannot be read", ret_message);
-    (void)snprintf(ret_message, EVD_EMBEDDED_ERROR_BYTES,
-                   "Damaged full texts in the backup: %zu, such as %.200s. `evidencectl verify` names them; upload "
-                   "them again.",
-                   ++*damaged_count, entry->name);
+    warn_of_damage(entry->name, damaged_count, ret_message);
     return true;
 }
 
@@ -135,6 +164,11 @@ static bool check_entries(int directory, FILE *inventory, char ret_message[EVD_E
     for (size_t count = 0, damaged_count = 0; fgets(line, sizeof line, inventory) != NULL; count++) {
         (void)snprintf(end, sizeof end, "end %zu\n", count);
         if (strcmp(line, end) == 0) return true;
+        if (strncmp(line, lost_prefix, sizeof lost_prefix - 1) == 0) {
+            line[strcspn(line, "\n")] = '\0';
+            warn_of_damage(line + sizeof lost_prefix - 1, &damaged_count, ret_message);
+            continue;
+        }
         if (strchr(line, '\n') == NULL || !entry_parse(line, &entry)) break;
         if (!check_entry(directory, &entry, &damaged_count, ret_message)) return false;
     }

@@ -84,36 +84,11 @@ static void report(const struct migration *migration, bool is_complete) {
         options->progress(options->progress_self, EVD_FILES_DIRECTORY, migration->file_count, is_complete);
 }
 
-/* Skips to the contents of the key's project, or past the project if they come before the key. */
-static void skip_to_contents(rocksdb_iterator_t *at, struct evd_key key, evd_collection contents) {
-    uint8_t start[EVD_RECORD_KEY_BYTES + 1] = {0}; /* the extra byte sorts it just after that key */
-    key.in = key.in < contents ? (evd_collection)(contents - 1) : UINT8_MAX;
-    memset(key.id.bytes, UINT8_MAX, sizeof key.id.bytes);
-    evd_record_key_encode(&key, start);
-    rocksdb_iter_seek(at, (const char *)start, sizeof start);
-}
-
-static enum evd_store_status move_contents(struct migration *migration, rocksdb_iterator_t *at) {
-    evd_collection contents = migration->store->base.catalogue->files->contents;
-    char *error = NULL;
-    for (rocksdb_iter_seek_to_first(at); rocksdb_iter_valid(at);) {
-        size_t key_bytes = 0, value_bytes = 0;
-        const char *name = rocksdb_iter_key(at, &key_bytes), *value = rocksdb_iter_value(at, &value_bytes);
-        struct evd_key key;
-        struct evd_image content;
-        if (!evd_record_key_decode((const uint8_t *)name, key_bytes, &key)) return EVD_STORE_CORRUPT;
-        if (key.in != contents) {
-            skip_to_contents(at, key, contents);
-            continue;
-        }
-        if (!evd_document_image((const uint8_t *)value, value_bytes, &content)) return EVD_STORE_CORRUPT;
-        enum evd_store_status status = move_content(migration, &key, content);
-        if (status != EVD_STORE_OK) return status;
-        if (migration->file_count % REPORTED_FILES == 0) report(migration, false);
-        rocksdb_iter_next(at);
-    }
-    rocksdb_iter_get_error(at, &error);
-    return evd_read_error_result(error).status;
+static enum evd_store_status move_and_report(void *self, const struct evd_key *key, struct evd_image content) {
+    struct migration *migration = self;
+    enum evd_store_status status = move_content(migration, key, content);
+    if (status == EVD_STORE_OK && migration->file_count % REPORTED_FILES == 0) report(migration, false);
+    return status;
 }
 
 /* The flush comes first, so that no write-ahead log is needed once the old bytes are gone. */
@@ -138,10 +113,7 @@ bool evd_files_migrate(struct evd_embedded *store, const struct evd_embedded_opt
                                   .read = evd_read_options_new(),
                                   .batch = rocksdb_writebatch_create(),
                                   .writer.store = store};
-    rocksdb_iterator_t *at =
-        rocksdb_create_iterator_cf(database->base, migration.read, database->families[EVD_FAMILY_RECORDS]);
-    enum evd_store_status status = move_contents(&migration, at);
-    rocksdb_iter_destroy(at);
+    enum evd_store_status status = evd_contents_each(store, migration.read, move_and_report, &migration);
     rocksdb_writebatch_destroy(migration.batch);
     rocksdb_readoptions_destroy(migration.read);
     if (status != EVD_STORE_OK)
