@@ -90,9 +90,8 @@ static enum evd_ctl_exit conclude(struct evd_ctl *ctl, struct findings *findings
         return EVD_CTL_FOUND;
     }
     evd_ctl_complain(ctl, "The stored records are inconsistent; nothing was changed.");
-    evd_ctl_add(ctl, "A damaged file needs no restore: attach it again.");
-    evd_ctl_add(
-        ctl, "For other findings, keep the data directory as it is for analysis, and restore a backup that verifies.");
+    evd_ctl_add(ctl, "Keep the data directory as it is for analysis.");
+    evd_ctl_add(ctl, "Attach damaged files again. Only for other findings, restore a backup that verifies.");
     return EVD_CTL_FOUND;
 }
 

@@ -147,8 +147,8 @@ static void finish(struct evd_call *call, const struct loading *state) {
 
 static struct evd_project_load load_block(struct evd_call *call, const struct loading *state) {
     const struct evd_dump_block *block = &state->block;
-    struct evd_project_load load = {.base = state->load == NULL ? (struct evd_record){.id = call->ids.project}
-                                                                : state->load->base,
+    const struct evd_record fresh = {.id = call->ids.project};
+    struct evd_project_load load = {.base = state->load == NULL ? fresh : state->load->base,
                                     .dumped_at = block->next.dumped_at_ms,
                                     .blocks = block->next.number,
                                     .digest = digest_of(&block->next),

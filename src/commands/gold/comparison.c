@@ -100,7 +100,8 @@ static struct evd_comparison_row show_row(const struct evd_comparison *compariso
 
 static struct evd_text label_of(const struct evd_comparison *comparison, evd_uuid author) {
     const struct evd_candidate *candidate = evd_comparison_candidate(comparison, author);
-    return candidate == NULL ? (struct evd_text){0} : candidate->label;
+    if (candidate == NULL) return (struct evd_text){0};
+    return candidate->label;
 }
 
 static void show_stale(const struct evd_comparison *comparison, const struct evd_choice *choice,

@@ -233,7 +233,8 @@ struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *go
                                                   const struct evd_resolution *resolution,
                                                   struct evd_comparison *before, struct evd_comparison *after,
                                                   struct evd_arena *arena) {
-    struct rebase rebase = begin(resolution == NULL ? (struct evd_resolution){0} : *resolution, before, after, arena);
+    static const struct evd_resolution none;
+    struct rebase rebase = begin(resolution == NULL ? none : *resolution, before, after, arena);
     struct evd_contradictions found = {EVD_NEW_ARRAY(arena, struct evd_contradiction, gold->count), 0};
     for (size_t i = 0; i < gold->count; i++) {
         struct moved moved = move_answer(&rebase, evd_candidate_answer(after, gold, i, arena));

@@ -227,8 +227,8 @@ static struct evd_text methods_of(const struct evd_stopping_report *report, stru
 }
 
 struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena) {
-    return methods_of(report, report->closure == NULL ? (struct evd_stopping){0} : evd_stopping_retest(report, arena),
-                      arena);
+    static const struct evd_stopping none;
+    return methods_of(report, report->closure == NULL ? none : evd_stopping_retest(report, arena), arena);
 }
 
 struct evd_text evd_ranking_methods(const struct evd_stage_rules *rules, const struct evd_ranking *ranking,

@@ -73,14 +73,15 @@ static bool copy_files(int from, int to, bool are_contents, char *ret_error) {
 static bool copy_contents(const char *from, const char *to, char *ret_error) {
     char path[PATH_MAX];
     int source = evd_path_join(from, EVD_FILES_DIRECTORY, path) ? open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
-    if (source < 0 && errno == ENOENT) return true;
-    bool is_made = source >= 0 && evd_path_join(to, EVD_FILES_DIRECTORY, path) && mkdir(path, 0700) == 0;
+    if (source < 0)
+        return errno == ENOENT || EVD_REFUSE(ret_error, "The full texts cannot be read: %s.", strerrordesc_np(errno));
+    bool is_made = evd_path_join(to, EVD_FILES_DIRECTORY, path) && mkdir(path, 0700) == 0;
     int target = is_made ? open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
     bool is_complete = target >= 0
                            ? copy_files(source, target, true, ret_error)
                            : EVD_REFUSE(ret_error, "The full texts cannot be copied: %s.", strerrordesc_np(errno));
     if (target >= 0) (void)close(target);
-    if (source >= 0) (void)close(source);
+    (void)close(source);
     return is_complete;
 }
 
