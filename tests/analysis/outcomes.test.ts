@@ -72,8 +72,8 @@ for (const [name, expected, model, table] of SETS)
   });
 
 test('intervals, medians, scores and the listed outcome are exported as reported, beside what is derived', { skip }, async () => {
-  const listing = (label: string) => OUTCOMES.definition.questions.map(question => question.id !== 'listed' ? question
-    : { ...question, options: [{ id: 'pain', label, outcome: { type: 'meanSd', unit: 'mm', direction: 'lower' } as const }, ...question.options!] });
+  const listing = (label: string, unit = 'mm') => OUTCOMES.definition.questions.map(question => question.id !== 'listed' ? question
+    : { ...question, options: [{ id: 'pain', label, outcome: { type: 'meanSd', unit, direction: 'lower' } as const }, ...question.options!] });
   const interval = { mean: '32.10', ciLower: '30.0', ciUpper: '34.2', participants: 25 }, spread = { mean: '1', se: '2', participants: 9 };
   const review = await extract([() => outcomeTables([
     [{ listed: 'pain', format: 'meanCi', ciLevel: '90', score: 'change' }, interval, interval],
@@ -82,6 +82,7 @@ test('intervals, medians, scores and the listed outcome are exported as reported
     [{ outcome: 'Death', format: 'estimate', estimateType: 'HR' }, { estimate: '0.50', se: '0.2' }],
     [{ outcome: 'Falls', format: 'incidence' }, { cases: 4, personTime: '80.5' }],
   ])], listing('Pain'));
+  await assert.rejects(republish(review, listing('Pain', 'cm')), /outcomeUnitChanged/);
   await republish(review, listing('Pain at rest'));
   const effects = await exported(review, 'effects.csv'), sd = R('cat(sprintf("%.12g", 2.1 / qt(0.95, 24) * 5))');
   assert.deepEqual(cells(effects, 'outcome', 'type', 'unit', 'better', 'score'),
@@ -105,4 +106,15 @@ test('analysis.R reads the effect table of an older form, and divides a shared c
   const instances = ['Low', 'High', 'Placebo'].map(arm => ({ arm, control: arm === 'Placebo', n: 20, deaths: 10 }));
   const review = await extract([() => ({ arm: { instances } })], questions);
   assert.match(cells(await analysed(review), 'k', 'ci.ub', 'notes').join(), /^2\|0\.5367.*shared control divided/);
+});
+
+test('an estimate of the control against the treatment is left out, not pooled with the wrong sign', async () => {
+  const review = await extract([0, 1].map(treated => () => {
+    const tree: any = outcomeTables([[{ format: 'estimate', estimateType: 'OR' }, { estimate: treated ? '1.54' : '0.65', se: '0.2' }]]);
+    const arms = tree.arm.instances, [result] = tree.outcome.instances[0].time.instances[0].result.instances;
+    Object.assign(result, { treatmentArm: [arms[treated].$id], controlArm: [arms[1 - treated].$id] });
+    return tree;
+  }));
+  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'estimate'), ['0.65']);
+  assert.match(await exported(review, 'left-out.csv'), /S1.*reversed/);
 });

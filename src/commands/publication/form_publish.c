@@ -49,6 +49,7 @@ static struct evd_outcome validate(struct evd_call *call, const struct evd_next_
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_definition_check(next->version.questions.items, next->version.questions.count, errors);
+    evd_outcome_units_check(next->previous, next->version.questions.items, next->version.questions.count, errors);
     evd_option_mappings_check(mappings, next->previous, next->next, next->shared, next->shared_count, errors);
     return evd_errors_outcome(errors);
 }

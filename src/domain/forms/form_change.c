@@ -93,3 +93,25 @@ bool evd_option_mappings_apply(struct evd_option_mappings mappings, struct evd_t
     value->texts = mapped;
     return changed;
 }
+
+static bool changes_unit(const struct evd_question *before, const struct evd_question *after, size_t option) {
+    for (size_t i = 0; after->options.items[option].outcome != NULL && i < before->options.count; i++) {
+        if (before->options.items[i].outcome == NULL ||
+            !evd_text_equal(before->options.items[i].id, after->options.items[option].id))
+            continue;
+        struct evd_text unit = before->options.items[i].outcome->unit;
+        return unit.size_bytes > 0 && !evd_text_equal(unit, after->options.items[option].outcome->unit);
+    }
+    return false;
+}
+
+void evd_outcome_units_check(const struct evd_definition *previous, const struct evd_question *questions, size_t count,
+                             struct evd_errors *errors) {
+    for (size_t i = 0; previous != NULL && i < count; i++) {
+        const struct evd_question *before = evd_definition_question(previous, questions[i].id);
+        for (size_t at = 0; before != NULL && at < questions[i].options.count; at++)
+            if (changes_unit(before, &questions[i], at))
+                (void)evd_errors_note(errors, evd_text_print(errors->arena, "/questions/%zu/options/%zu", i, at),
+                                      EVD_ERROR_OUTCOME_UNIT_CHANGED);
+    }
+}

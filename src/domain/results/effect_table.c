@@ -125,6 +125,22 @@ static void mark_repeated(struct evd_found_result *results, size_t count) {
     }
 }
 
+static bool names_a_control(const struct pairing *pairing, struct evd_text name) {
+    const struct evd_elements *elements = pairing->elements;
+    for (const struct evd_element *arm = elements->items; arm < elements->items + elements->count; arm++)
+        if (role_of(pairing, arm)->is_control && evd_text_equal(evd_text_trim(arm->name), name)) return true;
+    return false;
+}
+
+/* Pooled with the others, an estimate of the control against the treatment would count with the wrong sign. */
+static void mark_reversed(const struct pairing *pairing, struct evd_found_result *results, size_t count) {
+    for (struct evd_found_result *found = results; count > 0; found++, count--)
+        if (found->result.type == EVD_RESULT_ESTIMATE && found->reason == EVD_NOT_OMITTED &&
+            names_a_control(pairing, found->result.subject.arm) &&
+            !names_a_control(pairing, evd_result_reported(&found->result, EVD_MEASURE_COMPARATOR)))
+            found->reason = EVD_OMITTED_REVERSED;
+}
+
 /* Estimates of one outcome and time against the same control are neighbours, and share its participants. */
 static void count_shared_estimates(struct evd_found_result *results, size_t count) {
     for (size_t first = 0, end = 0; first < count; first = end) {
@@ -184,6 +200,7 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
     find_roles(&pairing, arena);
     if (count > 1) qsort(results, count, sizeof *results, compare_in_order);
     mark_repeated(results, count);
+    mark_reversed(&pairing, results, count);
     count_shared_estimates(results, count);
     for (size_t i = 0; i < count; i++)
         reasons[i] = pair(&pairing, &results[i], results, count);

@@ -120,7 +120,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
       <RequestReview candidates={candidates} onRequest={requestReview} />
       <div class="card row toolbar">
         {!action.busy && <CellTools form={form} />}
-        {action.error ? (
+        {problemOf(action.error ?? autosave.error, 'StaleBase') ? null : action.error ? (
           <SubmitError error={action.error} tree={tree} />
         ) : (
           <ErrorNote error={autosave.state.status === 'refused' && autosave.error} />
