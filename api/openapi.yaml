@@ -36936,6 +36936,7 @@ components:
         - `measureOutsideOutcome`: This must be asked for each outcome: repeat it under the question that lists the outcomes.
         - `measureAlone`: This needs a question beside it for the number that it belongs to, such as the estimate or the median.
         - `measureOptionUnknown`: The effect table cannot read this option. Remove it, and ask for details in another question.
+        - `outcomeUnitChanged`: A published outcome keeps its unit, because its numbers are in that unit. Add another outcome with the new unit.
         - `measureRepeated`: Another question beside this one measures the same.
         - `biasApart`: All risk-of-bias judgements of a form must repeat together, or not at all.
         - `unknownJudgement`: A risk-of-bias option is Low, Some concerns, Unclear, Moderate, High, Serious, Critical or No information.
@@ -37112,6 +37113,7 @@ components:
         - measureOutsideOutcome
         - measureAlone
         - measureOptionUnknown
+        - outcomeUnitChanged
         - measureRepeated
         - biasApart
         - unknownJudgement
