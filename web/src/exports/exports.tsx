@@ -68,8 +68,8 @@ export function ExportsPage() {
   const scope = { api: filesAsOf(api, asOf), names, readable };
   return (
     <Page title="Exports">
-      <PaperCard previous={previous} day={asOf} />
       <FlowScope />
+      <PaperCard previous={previous} day={asOf} />
       <Card
         title="Single files"
         actions={
