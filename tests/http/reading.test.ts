@@ -189,7 +189,7 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
     if (operation.operationId === 'getProjectDump') continue; // needs an archived project: dump.test.ts
     if (operation.operationId === 'getLock' && process.env['EVIDENCED_TEST_STORE'] === 'mongodb') continue; // needs a home map there
-    const needsMeasures = /exports\/(effects|left-out|risk-of-bias)/.test(path);
+    const needsMeasures = /exports\/(effects|left-out|risk-of-bias|analysis)/.test(path);
     const at = (await prepared[operation.operationId]?.()) ?? (needsMeasures ? measured : review).filled(path, needsMeasures ? {} : ids);
     const first = await anna.get(at);
     assert.equal(first.status, 200, `${operation.operationId}: ${first.text}`);
@@ -197,6 +197,11 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
     if (first.headers.get('transfer-encoding') === 'chunked') { // its digest is not known when its head is sent
       assert.match(operation.responses['200'].description, /Streamed/, operation.operationId);
       assert.deepEqual([etag, (await anna.ask('HEAD', at)).status, first.headers.get('cache-control')], [null, 200, 'no-store']);
+      continue;
+    }
+    if (operation.operationId === 'getChecks') { // its body states the time of the checks, so no two have one digest
+      assert.deepEqual({ ...(await anna.get(at)).json, asOf: first.json.asOf }, first.json);
+      assert.deepEqual([(await anna.get(at, { 'If-None-Match': '*' })).status, (await anna.ask('HEAD', at)).status, first.headers.get('cache-control')], [304, 200, 'no-store']);
       continue;
     }
     for (const known of [etag, `W/${etag}`, `"other", ${etag}`, '*']) assert.equal((await anna.get(at, { 'If-None-Match': known })).status, 304, `${operation.operationId} ${known}`);

@@ -11,7 +11,7 @@
 
 #define SPECIMEN_ARENA_BYTES ((size_t)256 << 20)
 
-enum { MOST_TYPES = 200, MOST_COLLECTIONS = 256 };
+enum { MOST_TYPES = 400, MOST_COLLECTIONS = 256 };
 
 struct specimen_types {
     const struct evd_type *items[MOST_TYPES];
