@@ -131,6 +131,14 @@ test('projects are listed to their members alone, page by page, with the roles t
   await person.refused('Malformed', 'GET', '/v1/projects?limit=0');
 });
 
+test('a page can hold 200 projects', async t => {
+  const own = await Daemon.start();
+  t.after(() => own.done());
+  const { admin } = await Review.create(own);
+  for (let count = 1; count < 200; count++) await admin.post('/v1/projects', { name: `Project ${count}` });
+  assert.equal((await admin.get('/v1/projects?limit=500')).json.items?.length, 200);
+});
+
 test('a cursor of one list is refused by another', async () => {
   const { json } = await review.admin.get(`${review.path}/members?limit=1`);
   await review.admin.refused('Malformed', 'GET', `${review.path}/forms?cursor=${json.next}`);

@@ -10,6 +10,8 @@
 
 /* The server holds all results of an aggregate in memory, up to 100 MB. Larger reads gain little from it anyway. */
 enum { MAX_LOOKUP_KEYS = 256 };
+/* Each group is a stage, and a server can refuse a pipeline of 200. */
+enum { MAX_LOOKUP_GROUPS = 128 };
 
 /* One key of many, and where its document belongs. */
 struct evd_mongo_wanted {
@@ -114,7 +116,7 @@ static void pipeline_append(bson_t *stages, const struct evd_mongo *store, const
 }
 
 static struct evd_store_result look_up_groups(struct evd_mongo_txn *txn, size_t key_count) {
-    struct group groups[MAX_LOOKUP_KEYS];
+    struct group groups[MAX_LOOKUP_GROUPS];
     struct evd_store_result result = {.status = EVD_STORE_OK};
     bson_t stages = BSON_INITIALIZER, record;
     const bson_t *row;
@@ -145,9 +147,12 @@ struct evd_store_result evd_mongo_get(struct evd_txn *base, const struct evd_key
         ret_images[i] = (struct evd_image){0};
     }
     qsort(wanted, count, sizeof *wanted, key_order);
+    size_t groups = 0;
+    for (size_t first = 0; first < count; groups++)
+        first += group_at(wanted + first, count - first).count;
     /* A sharded cluster would still send a message for each lookup, and refuses them in transactions before 8.0. */
-    if (!((struct evd_mongo *)base->store)->is_sharded && count <= MAX_LOOKUP_KEYS &&
-        group_at(wanted, count).count < count)
+    if (!((struct evd_mongo *)base->store)->is_sharded && count <= MAX_LOOKUP_KEYS && groups > 1 &&
+        groups <= MAX_LOOKUP_GROUPS)
         return look_up_groups(txn, count);
     for (size_t first = 0; first < count && result.status == EVD_STORE_OK;) {
         struct group group = group_at(wanted + first, count - first);
