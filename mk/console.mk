@@ -2,7 +2,7 @@
 
 CONSOLE       = web/dist
 CONSOLE_CHECK = $(BUILD)/console
-CONSOLE_SRCS  = $(wildcard web/public/* web/src/*.* web/src/*/*.* api/client/src/*.ts api/client/src/*/*.ts)
+CONSOLE_SRCS  = $(wildcard web/public/* web/src/*.* web/src/*/*.* web/src/*/*/*.* api/client/src/*.ts api/client/src/*/*.ts)
 CONSOLE_TESTS = $(wildcard tests/console/*.test.ts)
 MAIN_STORY    = tests/console/review.test.ts
 ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts

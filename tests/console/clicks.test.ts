@@ -106,3 +106,27 @@ test('a double click dismisses one pair, which can be undone, and unpublished cr
   await page.getByText('not published yet').waitFor({ state: 'detached' });
   assert.deepEqual([await criteria.inputValue(), faults], ['Adults.', []]);
 });
+
+test('a second click that begins on a busy button and ends after the response creates nothing', { skip }, async () => {
+  const { review, page, open } = await begin('single');
+  await open('studies');
+  await click(page, 'Forms and criteria');
+  await click(page, 'New form');
+  await page.getByLabel('Name of the form').fill('Harms');
+  await page.getByLabel('Reviewers for each study').waitFor();
+  // Holds the moment between the response and the next page.
+  await page.evaluate(`navigation.onnavigate = event => event.preventDefault(); submits = 0; addEventListener('submit', () => submits++)`);
+  await page.route(`**${review.path}/forms`, async route => {
+    await page.locator('dialog fieldset:disabled').first().waitFor();
+    await page.mouse.down({ clickCount: 2 });
+    await route.continue();
+  }, { times: 1 });
+  const response = page.waitForResponse(`**${review.path}/forms`);
+  await button(page, 'Create the form').hover();
+  await page.mouse.down();
+  await page.mouse.up();
+  await response;
+  await page.locator('dialog fieldset:disabled').first().waitFor({ state: 'detached' });
+  await page.mouse.up({ clickCount: 2 });
+  assert.equal(await page.evaluate('submits'), 1);
+});

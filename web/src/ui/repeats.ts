@@ -30,6 +30,12 @@ export function ignoreRepeats(): void {
     else controlPress = isControl(event.target) ? event : undefined;
   }
 
+  // A press on a disabled control sends no event, yet its click arrives if the control is enabled before the release.
+  // A click from the keyboard or a script has a `detail` of 0.
+  function onClick(event: MouseEvent) {
+    if (event.detail > 1 ? controlPress !== undefined : event.detail === 1 && isRepeat) swallow(event);
+  }
+
   function onKey(event: KeyboardEvent) {
     const submits = event.key === 'Enter' && event.target instanceof HTMLInputElement && event.target.form !== null;
     const activates = (event.key === 'Enter' || event.key === ' ') && isControl(event.target);
@@ -38,7 +44,6 @@ export function ignoreRepeats(): void {
 
   addEventListener('pointerdown', (event) => (isTouch = event.pointerType !== 'mouse'), true);
   addEventListener('mousedown', onPress, true);
-  // A click from the keyboard or a script has a `detail` of 0.
-  addEventListener('click', (event) => isRepeat && event.detail > 0 && swallow(event), true);
+  addEventListener('click', onClick, true);
   addEventListener('keydown', onKey, true);
 }
