@@ -98,7 +98,7 @@ void evd_daemon_watch_keys(struct evd_daemon *daemon);
 bool evd_daemon_open_sign_in(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 void evd_daemon_close_sign_in(struct evd_daemon *daemon);
 
-/** The mailer's `next_message` and `message_attempted`; `self` is the daemon. */
+/** The mailer's `next_message` and the report of a message's last attempt; `self` is the daemon. */
 bool evd_daemon_next_link(void *self, struct evd_message *ret_message);
 void evd_daemon_link_mailed(void *self, const char *error, long status);
 

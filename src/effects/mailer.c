@@ -18,6 +18,17 @@ enum {
     BODY_BYTES = sizeof((struct evd_message *)NULL)->body,
     MESSAGE_BYTES = 2048 + 2 * BODY_BYTES,
     BASE64_LINE_INPUT_BYTES = 57,
+    MAX_DEFERRED = 256,
+    FIRST_RETRY_MS = 1000,
+    MAX_RETRY_MS = 120000,
+    RETRY_PERIOD_MS = 25 * 60000, /* a mailed link lasts 30 minutes */
+};
+
+/* A message that is not stored. The times are monotonic. */
+struct unstored {
+    struct evd_message message;
+    evd_uuid id;
+    int64_t first_tried_ms, due_ms;
 };
 
 struct evd_mailer {
@@ -28,17 +39,23 @@ struct evd_mailer {
     pthread_cond_t changed;
     bool call_done;
     atomic_bool stopping;
+    size_t deferred_count;
+    struct unstored deferred[MAX_DEFERRED]; /* only the mailer's thread uses these */
 };
 
-static size_t format_body(const struct evd_mail *mail, char ret_body[BODY_BYTES]) {
+static void format_body(const struct evd_mail *mail, const char *console_url, char ret_body[BODY_BYTES]) {
     const struct evd_notice_content *content = mail->intent->content;
-    char study[EVD_UUID_TEXT_BYTES + 1] = "";
+    char study[EVD_UUID_TEXT_BYTES + 1] = "", project[EVD_UUID_TEXT_BYTES + 1];
+    char link[EVD_CONSOLE_URL_BYTES + EVD_UUID_TEXT_BYTES + sizeof "\r\n#/projects//inbox\r\n"] = "";
     if (!evd_uuid_is_nil(content->study)) evd_uuid_format(content->study, study);
-    return (size_t)snprintf(ret_body, BODY_BYTES,
-                            "%s.\r\n\r\nProject: %.*s%s%s\r\n\r\nThe details are in your inbox in the review "
-                            "application, where you can also turn these messages off.\r\n",
-                            evd_notice_message(content), (int)mail->project_name.size_bytes, mail->project_name.bytes,
-                            study[0] == '\0' ? "" : "\r\nStudy: ", study);
+    evd_uuid_format(mail->intent->project, project);
+    if (console_url[0] != '\0')
+        (void)snprintf(link, sizeof link, "\r\n%s#/projects/%s/inbox\r\n", console_url, project);
+    (void)snprintf(ret_body, BODY_BYTES,
+                   "%s.\r\n\r\nProject: %.*s%s%s\r\n\r\nThe details are in your inbox in the review "
+                   "application, where you can also turn these messages off.\r\n%s",
+                   evd_notice_message(content), (int)mail->project_name.size_bytes, mail->project_name.bytes,
+                   study[0] == '\0' ? "" : "\r\nStudy: ", study, link);
 }
 
 /* User text occurs only in the base64 body. A repeated delivery has the same Message-ID. */
@@ -81,19 +98,8 @@ static CURLcode send_message(const struct evd_mailer *mailer, const struct evd_m
 static CURLcode send_mail(const struct evd_mailer *mailer, const struct evd_mail *mail) {
     struct evd_message message = {.subject = evd_notice_message(mail->intent->content)};
     (void)snprintf(message.address, sizeof message.address, EVD_TEXT_FMT, EVD_TEXT_ARG(mail->address));
-    (void)format_body(mail, message.body);
+    format_body(mail, mailer->options.console_url, message.body);
     return send_message(mailer, &message, mail->intent->base.id);
-}
-
-static bool send_unstored(const struct evd_mailer *mailer) {
-    const struct evd_mailer_options *options = &mailer->options;
-    struct evd_message message;
-    long status = 0;
-    if (options->next_message == NULL || !options->next_message(options->self, &message)) return false;
-    CURLcode code = send_message(mailer, &message, evd_uuid_random(evd_random_system()));
-    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
-    options->message_attempted(options->self, code == CURLE_OK ? NULL : curl_easy_strerror(code), status);
-    return true;
 }
 
 static void on_call_done(struct evd_call *call) {
@@ -127,6 +133,49 @@ static enum evd_mail_result result_of(CURLcode code, long status) {
     if (code == CURLE_LOGIN_DENIED || code == CURLE_USE_SSL_FAILED || status == AUTHENTICATION_REQUIRED)
         return EVD_MAIL_FAILED;
     return status / 100 == PERMANENT_CLASS ? EVD_MAIL_ABANDONED : EVD_MAIL_FAILED;
+}
+
+/* Waiting as long again as it has waited so far doubles the delay. False when the message must be given up. */
+static bool defer(struct evd_mailer *mailer, struct unstored *mail) {
+    int64_t now_ms = evd_clock_monotonic_ms(mailer->options.clock), age_ms = now_ms - mail->first_tried_ms;
+    if (age_ms >= RETRY_PERIOD_MS || mailer->deferred_count == MAX_DEFERRED) return false;
+    mail->due_ms = now_ms + FIRST_RETRY_MS + (age_ms < MAX_RETRY_MS ? age_ms : MAX_RETRY_MS);
+    mailer->deferred[mailer->deferred_count++] = *mail;
+    return true;
+}
+
+/* New messages come first, so that one mailbox that is full delays no other. */
+static bool take_unstored(struct evd_mailer *mailer, struct unstored *ret_mail) {
+    const struct evd_mailer_options *options = &mailer->options;
+    int64_t now_ms = evd_clock_monotonic_ms(options->clock);
+    if (options->next_message != NULL && options->next_message(options->self, &ret_mail->message)) {
+        ret_mail->id = evd_uuid_random(evd_random_system());
+        ret_mail->first_tried_ms = ret_mail->due_ms = now_ms;
+        return true;
+    }
+    for (size_t i = 0; i < mailer->deferred_count; i++) {
+        struct unstored *mail = &mailer->deferred[i];
+        if (mail->due_ms > now_ms) continue;
+        *ret_mail = *mail;
+        mailer->deferred_count--;
+        memmove(mail, mail + 1, (mailer->deferred_count - i) * sizeof *mail);
+        explicit_bzero(&mailer->deferred[mailer->deferred_count], sizeof *mail);
+        return true;
+    }
+    return false;
+}
+
+static bool send_unstored(struct evd_mailer *mailer) {
+    struct unstored mail;
+    long status = 0;
+    if (!take_unstored(mailer, &mail)) return false;
+    CURLcode code = send_message(mailer, &mail.message, mail.id);
+    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
+    enum evd_mail_result result = result_of(code, status);
+    if (result == EVD_MAIL_FAILED && !defer(mailer, &mail)) result = EVD_MAIL_ABANDONED;
+    explicit_bzero(&mail, sizeof mail);
+    mailer->options.message_attempted(mailer->options.self, result, curl_easy_strerror(code), status);
+    return true;
 }
 
 static void deliver(struct evd_mailer *mailer, struct evd_mail *mail, struct evd_arena *arena) {

@@ -49,13 +49,15 @@ async function setUp(context: TestContext, options: Record<string, string>, name
 
 test('mail goes to the address in the token, and user text stays in the body', async context => {
   const name = 'Übersicht\r\nBcc: eve@example.org\r\n.\r\nQUIT';
-  const { daemon, ada, prefer, openBatch } = await setUp(context, { ...smtp, 'smtp-ca-file': cert }, name);
+  const { daemon, ada, prefer, openBatch } = await setUp(context, { ...smtp, 'smtp-ca-file': cert, 'sign-in-url': ORIGIN }, name);
   for (const claims of [{}, { email: 'a@example.org\r\nBcc: eve' }, { email: 'a@example.org,b@example.org' }, { email: 'a@example.org', email_verified: false }])
     assert.match((await prefer(claims)).problem.detail, /`email` claim/);
   await body(prefer({ email: 'ada@example.org', email_verified: true }));
   const [logged, mail] = await Promise.all([daemon.logged('mail-sent'), received(), openBatch()]);
   assert.deepEqual([mail.to, mail.headers.Bcc, mail.headers.Subject], [['ada@example.org'], undefined, 'The work available to you in a stage has changed']);
   assert.ok(mail.text.includes(name));
+  assert.match(mail.text, new RegExp(`^${ORIGIN}/app/#/projects/[0-9a-f-]{36}/inbox$`, 'm'));
+  assert.equal(mail.ehlo, 'example.org');
   assert.doesNotMatch(JSON.stringify(logged), /@/);
   assert.equal(await metric([daemon], 'evidenced_mail_attempts_total{result="sent"}'), 1);
   await body(prefer({}, false));
@@ -65,6 +67,14 @@ test('mail goes to the address in the token, and user text stays in the body', a
   assert.equal((await body(ada.get('/v1/me/mail'))).address, null);
   daemon.signal('SIGTERM');
   assert.equal(await daemon.ended(), 0);
+});
+
+test('the operator can set the link and the name in EHLO', async context => {
+  const { prefer, openBatch } = await setUp(context, { ...smtp, 'smtp-ca-file': cert, 'console-url': 'https://example.org/r/', 'smtp-client-name': 'r.example.org' });
+  await body(prefer({ email: 'ada@example.org' }));
+  const [mail] = await Promise.all([received(), openBatch()]);
+  assert.ok(mail.text.includes('https://example.org/r/#/projects/'));
+  assert.equal(mail.ehlo, 'r.example.org');
 });
 
 test('nothing is sent to a server whose certificate is not trusted', async context => {
@@ -103,6 +113,8 @@ test('mail is off unless configured, and unusable options stop the daemon', asyn
   assert.match((await prefer({ email: 'ada@example.org' })).problem.detail, /not configured/);
   await assert.rejects(Daemon.start({ ...smtp, 'smtp-tls': 'none' }), /smtp-user needs TLS/);
   await assert.rejects(Daemon.start({ ...smtp, 'smtp-from': '' }), /smtp-from must be/);
+  await assert.rejects(Daemon.start({ ...smtp, 'smtp-client-name': 'a b' }), /smtp-client-name must be/);
+  await assert.rejects(Daemon.start({ ...smtp, 'console-url': 'example.org' }), /console-url must be/);
 });
 
 test('sign-in links go only to a confirmed address, three at a time, and the response does not show who is known', async context => {
@@ -139,4 +151,10 @@ test('sign-in links go only to a confirmed address, three at a time, and the res
   await body(confirm(bob, await setAddress(bob, 'ada@example.org')));
   await body(bob.ask('DELETE', `/v1/people/${bob.id}`));
   await body(confirm(ada, await setAddress(ada, 'ada@example.org')));
+
+  const cy = await Browser.signedIn(daemon, await operatorLink(daemon, { newAccount: true }));
+  await body(confirm(cy, await setAddress(cy, 'cy@example.org')));
+  const [deferred, retried] = await Promise.all([daemon.logged('link-mail-deferred'), setAddress(cy, 'grey@example.org')]);
+  assert.equal(deferred['smtp_status'], 451);
+  await body(confirm(cy, retried));
 });

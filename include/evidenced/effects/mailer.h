@@ -8,11 +8,13 @@
 struct evd_clock;
 struct evd_mailer;
 
+enum { EVD_CONSOLE_URL_BYTES = 400 };
+
 /* Plain text for one recipient. */
 struct evd_message {
     char address[EVD_MAIL_ADDRESS_BYTES + 1];
     const char *subject; /* static, ASCII */
-    char body[EVD_LIMIT_NAME_BYTES + 1024];
+    char body[EVD_LIMIT_NAME_BYTES + EVD_CONSOLE_URL_BYTES + 1024];
 };
 
 /* `from` is borrowed until the mailer is closed; the other strings are copied. An unused string is empty. */
@@ -21,11 +23,12 @@ struct evd_mailer_options {
     const struct evd_clock *clock;
     const char *url, *from, *user, *password, *ca_file;
     bool requires_tls;
+    char console_url[EVD_CONSOLE_URL_BYTES + 1]; /* empty: notices have no link */
     /* After each attempt. `error` is static and holds no address; `status` is the last SMTP status, or 0. */
     void (*attempted)(void *self, const struct evd_mail *mail, const char *error, long status);
-    /* Messages that are not stored, sent before notices and tried once. Both may be NULL. `error` NULL: sent. */
+    /* Messages that are not stored, sent before notices and retried from memory. Both may be NULL. */
     bool (*next_message)(void *self, struct evd_message *ret_message);
-    void (*message_attempted)(void *self, const char *error, long status);
+    void (*message_attempted)(void *self, enum evd_mail_result result, const char *error, long status);
     void *self;
 };
 

@@ -10,16 +10,21 @@ from aiosmtpd.smtp import SMTP, AuthResult
 
 
 class Printer:
+    greylisted = {"grey@example.org"}
+
     async def handle_RCPT(self, _server, _session, envelope, address, _options):
         """An address such as 550@example.org is refused with that status."""
         if address[:3].isdigit():
             return f"{address[:3]} Refused"
+        if address in self.greylisted:
+            self.greylisted.remove(address)
+            return "451 Try again later"
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server, _session, envelope):
+    async def handle_DATA(self, _server, session, envelope):
         message = email.message_from_bytes(envelope.content, policy=email.policy.strict)
-        print(json.dumps({"to": envelope.rcpt_tos, "headers": dict(message), "text": message.get_content()}), flush=True)
+        print(json.dumps({"ehlo": session.host_name, "to": envelope.rcpt_tos, "headers": dict(message), "text": message.get_content()}), flush=True)
         return "250 OK"
 
 
