@@ -821,6 +821,190 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/members/{investigator}/withdraw-work:
+    post:
+      operationId: withdrawMemberWork
+      tags:
+        - Projects
+      summary: Remove a member and withdraw their work
+      description: |-
+        Withdraws the votes, adjudications and forms of a current or former member, and retracts the gold that they reconciled.
+        History is kept. Counts are in the operation's `result.withdrawal`. If a completed stage would change, the operation
+        ends as `StageCompleted` before it changes anything. Callers cannot withdraw their own work this way.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Investigator"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawWorkRequest"
+            example:
+              reason: Second account of the same person.
+              dryRun: true
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: workWithdrawal
+                status: running
+                phase: verifying
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: true
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: WithdrawMemberWork
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/me:
     get:
       operationId: getMe
@@ -35795,6 +35979,10 @@ components:
         withdrawn:
           type: boolean
           description: This withdraws the vote `previousId`, whose `decision` it repeats.
+        actorId:
+          type: string
+          format: uuid
+          description: The administrator who withdrew the vote, if its author did not.
         unsure:
           type: boolean
           description: A Maybe. Only with `include`, and it counts as an Include.
@@ -35883,6 +36071,10 @@ components:
         withdrawn:
           type: boolean
           description: This withdraws the vote `previousId`, whose `decision` it repeats.
+        actorId:
+          type: string
+          format: uuid
+          description: The administrator who withdrew the vote, if its author did not.
         unsure:
           type: boolean
           description: A Maybe. Only with `include`, and it counts as an Include.
@@ -41572,6 +41764,7 @@ components:
         - batchOpening
         - definitionDeletion
         - projectDeletion
+        - workWithdrawal
     OperationPage:
       type: object
       description: One page of operations.
@@ -41656,6 +41849,9 @@ components:
         approval:
           $ref: "#/components/schemas/ApprovalCounts"
           description: What a bulk approval did; in a dry run, what it would do.
+        withdrawal:
+          $ref: "#/components/schemas/WithdrawalCounts"
+          description: The work that a withdrawal found before it changed anything.
         duplicates:
           $ref: "#/components/schemas/DuplicateCounts"
           description: The result of a duplicate search.
@@ -48436,6 +48632,74 @@ components:
           x-max-bytes: 20000
           description: Free text.
       additionalProperties: false
+    WithdrawWorkRequest:
+      type: object
+      description: Why a member's work is withdrawn.
+      properties:
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Required unless this is a dry run. Stored in the audit log and with each withdrawn vote.
+        dryRun:
+          type:
+            - boolean
+            - "null"
+          description: Only count the work.
+        base:
+          $ref: "#/components/schemas/MemberBaseOrNull"
+          description: If given, the request fails with `StaleBase` when the membership has changed since.
+      additionalProperties: false
+    WithdrawalCounts:
+      type: object
+      description: A member's work on the studies in the review.
+      required:
+        - studies
+        - votes
+        - adjudications
+        - forms
+        - outcomes
+        - gold
+      properties:
+        studies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies with any of this work.
+        votes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their votes.
+        adjudications:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their adjudications that are in force.
+        forms:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their saved or completed forms, except those that would reveal a blinded vote.
+        outcomes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Included or Excluded outcomes that no longer hold without them.
+        gold:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Gold that becomes outdated or is retracted.
+        completedStages:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+            format: uuid
+          description: The completed stages that must be reopened first.
     WorkPage:
       type: object
       description: One page of the caller's work.

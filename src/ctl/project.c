@@ -3,6 +3,7 @@
  */
 #include "ask.h"
 #include "body.h"
+#include "definition.h"
 #include "say.h"
 
 #include "evidenced/auth/token.h"
@@ -105,6 +106,23 @@ const struct evd_ctl_verb evd_ctl_verb_member_remove = {
     .summary = "Remove all of a member's roles. Their work remains.",
     .details = "The change applies to every later response. " MEMBER_DETAILS,
     .run = set_roles,
+};
+
+static enum evd_ctl_exit withdraw_work(struct evd_ctl *ctl) {
+    bool is_dry_run = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
+    if (!is_dry_run && !evd_ctl_has(ctl, EVD_CTL_OPTION_REASON))
+        return evd_ctl_misuse(ctl, "Give --reason, or --dry-run to count the work first.");
+    return evd_ctl_follow(
+        ctl, EVD_CTL_PATH_WITHDRAW_WORK, ctl->operands[0],
+        json_pack("{s:b, s:s*}", "dryRun", is_dry_run, "reason", evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_member_withdraw = {
+    EVD_CTL_PROJECT_VERB("member withdraw", "INVESTIGATOR", ID, 1,
+                         EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(REASON), 0),
+    .summary = "Remove a member and withdraw their work, so that it is done again.",
+    .example = "evidencectl member withdraw $PERSON --dry-run",
+    .run = withdraw_work,
 };
 
 static enum evd_ctl_exit list(struct evd_ctl *ctl) {

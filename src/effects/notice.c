@@ -119,10 +119,9 @@ void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage) {
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
-void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage) {
+void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, evd_uuid study) {
     struct evd_intent intent = intent_of(
-        call,
-        (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id, .study = call->ids.study});
+        call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id, .study = study});
     intent.content->is_departure = true;
     intent.except = call->caller;
     notify_roles(call, intent, EVD_CAN_ADMINISTER);

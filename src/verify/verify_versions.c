@@ -24,6 +24,7 @@ struct version_parts {
     const struct evd_form *form;
     const struct evd_form_session_version *base;
     const struct evd_command_ledger *ledger;
+    const struct evd_operation *operation;
     const struct evd_pin_map *map, *base_map;
     struct evd_pins pins;
     bool unpacked;
@@ -58,6 +59,7 @@ static void want_version_parts(struct evd_call *call, const struct evd_form_sess
     EVD_WANT(call, FORM, version->form, &found->form);
     EVD_WANT(call, FORM_SESSION_VERSION, version->base_version, &found->base);
     EVD_WANT(call, COMMAND_LEDGER, evd_ledger_id(call->ids.project, version->command_id), &found->ledger);
+    EVD_WANT(call, OPERATION, version->operation, &found->operation);
     EVD_WANT(call, PIN_MAP, version->base.id, &found->map);
     EVD_WANT(call, PIN_MAP, version->base_version, &found->base_map);
 }
@@ -158,6 +160,17 @@ static void judge_owner(struct evd_call *call, const struct evd_form_session_ver
     if (!published || !evd_uuid_equal(pinned, version->form_version))
         evd_verify_note(call, EVD_CHECK_VERSION, EVD_IN_FORM_SESSION_VERSION, id,
                         EVD_TEXT("a published version of its form"), EVD_TEXT("another"));
+}
+
+/* An operation's steps have no ledger entries. */
+static void judge_operation(struct evd_call *call, const struct evd_form_session_version *version,
+                            const struct evd_operation *operation) {
+    evd_uuid id = version->operation;
+    if (!evd_verify_there(call, EVD_CHECK_LEDGER, EVD_IN_OPERATION, id, operation)) return;
+    (void)evd_verify_same(call, EVD_CHECK_LEDGER, EVD_IN_OPERATION, id, version->actor, operation->requested_by);
+    if (operation->base.stamp < version->base.stamp)
+        evd_verify_note(call, EVD_CHECK_STAMP, EVD_IN_OPERATION, id, EVD_TEXT("a stamp not before what it wrote"),
+                        EVD_TEXT("an earlier one"));
 }
 
 static void judge_ledger(struct evd_call *call, const struct evd_form_session_version *version,
@@ -299,7 +312,10 @@ static void versions_judge(struct evd_call *call, struct evd_verification *verif
                                      {.kind = EVD_VALUE_I64, .i64 = (int64_t)version->base.stamp}};
         judge_chain(call, version, &found[i]);
         judge_owner(call, version, &found[i]);
-        judge_ledger(call, version, &found[i]);
+        if (evd_uuid_is_nil(version->operation))
+            judge_ledger(call, version, &found[i]);
+        else
+            judge_operation(call, version, found[i].operation);
         judge_order(call, verification, version);
         judge_pins(call, verification, version, &found[i]);
         judge_packs(call, version, &found[i]);

@@ -99,7 +99,7 @@ static struct evd_vote *read_vote(struct evd_call *call, evd_uuid id) {
 /* An entry that evaluates to `outcome`. */
 static struct evd_profile_summary entry_of(struct evd_call *call, const struct evd_profile *profile,
                                            const struct evd_profile_summary *now,
-                                           const struct evd_screening_outcome *outcome) {
+                                           const struct evd_screening_outcome *outcome, evd_stamp stamp) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_profile_summary entry = {.profile = now->profile,
                                         .outcome = evd_arena_copy(arena, outcome, sizeof *outcome),
@@ -113,6 +113,12 @@ static struct evd_profile_summary entry_of(struct evd_call *call, const struct e
     for (size_t i = 0; i < now->votes.count; i++)
         if (!evd_vote_counts(&now->votes.items[i], profile))
             EVD_LIST_PUT(arena, entry.votes, NULL, &now->votes.items[i]);
+    for (size_t i = 0; i < now->withdrawals.count; i++) {
+        const struct evd_vote *vote = &now->withdrawals.items[i];
+        const struct evd_decision *withdrawal =
+            evd_vote_counts(vote, profile) ? NULL : read_decision(call, vote->decision);
+        if (withdrawal != NULL && withdrawal->base.stamp > stamp) EVD_LIST_PUT(arena, entry.votes, NULL, vote);
+    }
     /* A merge or an overrule can make a conflict of votes that agree. */
     if (outcome->final.value == EVD_SCREENING_CONFLICT) {
         entry.merge_conflict = EVD_NEW(arena, struct evd_merge_conflict);
@@ -148,7 +154,7 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
         const struct evd_screening_outcome *outcome =
             profile == NULL ? NULL : evd_outcome_at(call, study, now->profile, stamp);
         if (outcome == NULL) continue;
-        struct evd_profile_summary entry = entry_of(call, profile, now, outcome);
+        struct evd_profile_summary entry = entry_of(call, profile, now, outcome, stamp);
         EVD_LIST_PUT(arena, past->summary->profiles, NULL, &entry);
     }
     return past;

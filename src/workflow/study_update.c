@@ -169,6 +169,19 @@ struct evd_study_update *evd_study_updates_read(struct evd_call *call, const str
     return updates;
 }
 
+/* The decision that changed the entry's outcome; nil for a re-evaluation. */
+static evd_uuid cause_of(const struct evd_study_update *update, const struct evd_profile_summary *entry) {
+    const struct evd_profile_summary *before = evd_screening_find(update->before, entry->profile);
+    for (size_t i = 0; i < entry->withdrawals.count; i++) {
+        const struct evd_vote *now = &entry->withdrawals.items[i],
+                              *earlier = evd_screening_withdrawal(before, now->reviewer);
+        if (earlier == NULL || !evd_uuid_equal(earlier->decision, now->decision)) return now->decision;
+    }
+    bool is_applied = evd_uuids_contain(entry->outcome->inputs, update->decision) ||
+                      evd_uuid_equal(entry->outcome->adjudication, update->decision);
+    return is_applied ? update->decision : evd_uuid_nil();
+}
+
 static void write_outcomes(struct evd_call *call, const struct evd_study_update *update) {
     const struct evd_canonical_summary *summary = evd_summary_of(update->study);
     for (size_t i = 0; i < summary->profiles.count; i++) {
@@ -180,11 +193,7 @@ static void write_outcomes(struct evd_call *call, const struct evd_study_update 
                                               .outcome = entry->outcome,
                                               .recorded_at = call->now_ms};
         version.base.id = evd_made_id("outcomeVersion", version.study, version.profile, (uint64_t)version.seq);
-        const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, call->caller);
-        if (evd_uuids_contain(entry->outcome->inputs, update->decision) ||
-            evd_uuid_equal(entry->outcome->adjudication, update->decision) ||
-            (withdrawal != NULL && evd_uuid_equal(withdrawal->decision, update->decision)))
-            version.decision = update->decision;
+        version.decision = cause_of(update, entry);
         EVD_INSERT_RECORD(call, outcome_version, &version);
     }
 }
@@ -241,7 +250,9 @@ static void guard_completed_work(struct evd_call *call, const struct evd_study_u
         case EVD_MOVE_REFUSED: evd_writes_refuse(call, stage_completed(rules->stage, arena));
         case EVD_MOVE_REPORTED:
             call->effects.is_audited = true;
-            evd_notify_departure(call, rules->stage);
+            /* A merge has no study in its path. A sweep names none, so that it sends one notice a step. */
+            evd_notify_departure(call, rules->stage,
+                                 update->study->removed != NULL ? update->study->base.id : call->ids.study);
             break;
         }
     }

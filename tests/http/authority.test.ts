@@ -105,7 +105,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['listTasks', 'listOwnTasks', 'nextTask', 'startTask', 'releaseTask', 'getComparison', 'putReconciliationDraft', 'saveReconciliation', 'completeReconciliation', 'requestReview', 'retractGold']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getGold', 'raiseQuery', 'listQueries']], // further limits: gold.test.ts
   [['admin', 'reconciler', 'queryReviewer'], ['claimQuery', 'resolveQuery']],
-  [['admin'], ['assignTask', 'approveUnanimous', 'setFormConsensus']],
+  [['admin'], ['assignTask', 'approveUnanimous', 'withdrawMemberWork', 'setFormConsensus']],
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],

@@ -52,6 +52,8 @@ test('finished work leaves a completed stage only with an audit entry and a noti
   assert.equal((await read(review, 'audit-log')).items[0].command, 'Decide');
   const notice = await until('the notice', async () => ((await read(review, 'inbox')).items as Schemas['NoticeView'][]).find(item => item.departure));
   assert.deepEqual([notice.subjectId, notice.studyId], [review.stage, done]);
+  const { title } = await read(review, `studies/${done}`), { name } = await read(review, `stages/${review.stage}`);
+  assert.equal(notice.message, `“${title}” has left the completed stage “${name}”, so its results have changed`);
   await verified(review);
 });
 

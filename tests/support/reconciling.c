@@ -34,6 +34,7 @@ static const struct {
     {&evd_command_retract_gold, 3, 16, "{'baseGold':$goldId,'reason':'Wrong paper.'}"},
     {&evd_command_set_form_consensus, 0, 5, "{'consensus':true}"},
     {&evd_command_approve_unanimous, 0, 7, "{}"},
+    {&evd_command_withdraw_member_work, 0, 6, "{'reason':'Second account.'}"},
 };
 
 /* Without `seen`, members get placeholder values of the right type. */
@@ -143,6 +144,7 @@ void reconciling_close(struct reconciling *run) {
 void reconciling_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct reconciling run;
     reconciling_open(&run, house);
+    run.ids.investigator = person(2);
     for (size_t i = 0; i < sizeof script / sizeof *script; i++) {
         if (budgeted != NULL) calls_watch(house);
         must(&run, script[i].command, script[i].who, NULL);

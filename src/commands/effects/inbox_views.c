@@ -17,6 +17,8 @@ struct inbox {
     const struct evd_inbox_item *const *unread;
     size_t unread_count;
     struct evd_notice_subject of_page[EVD_LIMIT_PAGE], of_unread[EVD_LIMIT_PAGE];
+    const struct evd_stage *stages[EVD_LIMIT_PAGE]; /* this and the next: of departures only */
+    const struct evd_study *studies[EVD_LIMIT_PAGE];
 };
 
 static const struct evd_inbox_item *item_at(const struct inbox *state, size_t at) {
@@ -35,10 +37,20 @@ static void inbox_read(struct evd_call *call) {
     evd_reader_fetch(call);
     evd_list_read(call, list_of(call), &state->caller, 0, &state->page);
     evd_reader_scan(call, &scan, &state->unread, &state->unread_count);
-    for (size_t i = 0; i < state->page.count; i++)
-        evd_notice_subject_want(call, item_at(state, i)->content, &state->of_page[i]);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_notice_content *content = item_at(state, i)->content;
+        evd_notice_subject_want(call, content, &state->of_page[i]);
+        if (!content->is_departure) continue;
+        EVD_WANT(call, STAGE, content->subject, &state->stages[i]);
+        EVD_WANT(call, STUDY, content->study, &state->studies[i]);
+    }
     for (size_t i = 0; i < state->unread_count; i++)
         evd_notice_subject_want(call, state->unread[i]->content, &state->of_unread[i]);
+}
+
+static struct evd_text message_at(const struct inbox *state, size_t at, struct evd_arena *arena) {
+    if (state->stages[at] == NULL) return evd_text_from(evd_notice_message(item_at(state, at)->content));
+    return evd_notice_departure_message(state->stages[at], state->studies[at], arena);
 }
 
 static void inbox_derive(struct evd_call *call) {
@@ -52,7 +64,7 @@ static void inbox_derive(struct evd_call *call) {
         const struct evd_inbox_item *item = item_at(state, i);
         view.items.items[i] = (struct evd_notice_view){.id = item->base.id,
                                                        .kind = item->content->kind,
-                                                       .message = evd_text_from(evd_notice_message(item->content)),
+                                                       .message = message_at(state, i, evd_call_arena(call)),
                                                        .is_arrival = item->content->is_arrival,
                                                        .is_departure = item->content->is_departure,
                                                        .subject = item->content->subject,

@@ -127,16 +127,6 @@ static struct evd_outcome refuse_state(struct evd_call *call, int kind, const st
                                               : evd_ok();
 }
 
-static bool is_fenced(const struct evd_workflow *workflow) {
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_stage_rules *rules = &workflow->stages[i];
-        if (rules->stage->fence != NULL || (rules->form != NULL && rules->form->fence != NULL) ||
-            (rules->profile != NULL && rules->profile->fence != NULL))
-            return true;
-    }
-    return false;
-}
-
 static struct evd_outcome busy(struct evd_call *call, const struct evd_study *study, const char *cause, evd_uuid id) {
     char study_text[EVD_UUID_TEXT_BYTES + 1], id_text[EVD_UUID_TEXT_BYTES + 1];
     evd_uuid_format(study->base.id, study_text);
@@ -309,7 +299,8 @@ struct evd_transition *evd_transition_read(struct evd_call *call, const struct e
     }
     transition->order = order;
     transition->outcome = refuse_state(call, order.kind.value, studies[0], studies[1]);
-    if (transition->outcome.code == EVD_OK && is_fenced(workflow)) transition->outcome = evd_outcome_of(EVD_FENCED);
+    if (transition->outcome.code == EVD_OK && evd_workflow_is_fenced(workflow))
+        transition->outcome = evd_outcome_of(EVD_FENCED);
     if (transition->outcome.code != EVD_OK) return transition;
     transition->count = studies[1] == NULL ? 1 : 2;
     transition->updates = evd_study_updates_read(call, workflow, studies, transition->count);

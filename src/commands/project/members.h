@@ -17,6 +17,10 @@ struct evd_member_change {
 /** ValidationFailed when one of the request's `roles` is unknown. */
 struct evd_outcome evd_roles_refuse(struct evd_call *call, struct evd_texts roles);
 
+/** StaleBase if the request gives a base that is not the membership's version. Either may be NULL. */
+struct evd_outcome evd_member_refuse_stale(struct evd_call *call, const struct evd_membership *membership,
+                                           const struct evd_member_base *base);
+
 /** The member's entry in their list of projects, which is stored outside the project. */
 struct evd_own_project evd_own_project_of(const struct evd_membership *membership, const struct evd_project *project);
 

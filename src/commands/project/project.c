@@ -135,18 +135,21 @@ struct evd_outcome evd_member_change_refuse(const struct evd_member_change *stat
     return evd_ok();
 }
 
+struct evd_outcome evd_member_refuse_stale(struct evd_call *call, const struct evd_membership *membership,
+                                           const struct evd_member_base *base) {
+    int64_t version = membership == NULL ? 0 : membership->base.version;
+    if (base == NULL || base->version == version) return evd_ok();
+    struct evd_outcome stale = evd_stale_number(call, "membership", base->version, version);
+    stale.detail = EVD_TEXT("This person's roles have changed since you loaded them.");
+    return stale;
+}
+
 static struct evd_outcome set_refuse(struct evd_call *call) {
     const struct evd_set_member_request *request = call->request;
     const struct evd_member_change *state = call->state;
     struct evd_outcome outcome = evd_roles_refuse(call, request->roles);
-    if (outcome.code != EVD_OK) return outcome;
-    int64_t version = state->before == NULL ? 0 : state->before->base.version;
-    if (request->base != NULL && request->base->version != version) {
-        struct evd_outcome stale = evd_stale_number(call, "membership", request->base->version, version);
-        stale.detail = EVD_TEXT("This person's roles have changed since you loaded them.");
-        return stale;
-    }
-    outcome = evd_member_change_refuse(state, call);
+    if (outcome.code == EVD_OK) outcome = evd_member_refuse_stale(call, state->before, request->base);
+    if (outcome.code == EVD_OK) outcome = evd_member_change_refuse(state, call);
     if (outcome.code != EVD_OK) return outcome;
     if (!grants_admin(request) && !other_admin_remains(state, request->investigator))
         return evd_invalid(call, "/roles", EVD_ERROR_LAST_ADMIN);

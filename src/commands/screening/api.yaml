@@ -196,6 +196,7 @@ types:
       origin: "Of an adjudication. Left out when somebody who did not vote settled a conflict."
       overruleReason: "Why the outcome was overruled."
       withdrawn: "This withdraws the vote `previousId`, whose `decision` it repeats."
+      actorId: "The administrator who withdrew the vote, if its author did not."
       unblinded: "The vote is not independent: its author could have read other votes first."
   screening_entry_view:
     description: "The screening of a study under one profile."

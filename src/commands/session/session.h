@@ -72,6 +72,12 @@ struct evd_session_bases {
 void evd_session_read(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases,
                       void (*want_first)(struct evd_call *), void (*want_then)(struct evd_call *));
 
+/**
+ * The reads of evd_session_release, for an operation that has set read->session and read->draft. The study is the one
+ * that the session's was merged into, if any, and may be removed. Checks no stage. Fails only with StoreIsCorrupt.
+ */
+struct evd_outcome evd_session_read_stored(struct evd_call *call, struct evd_session_reads *read);
+
 /** The refusals all of them share, in the design's order: from NotFound to StaleBase of the session and the draft. */
 struct evd_outcome evd_session_refuse(struct evd_call *call, struct evd_session_reads *read,
                                       struct evd_session_bases bases);
@@ -121,6 +127,9 @@ evd_uuid evd_session_next_version_id(const struct evd_call *call, const struct e
 struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
                                               const struct evd_session_outcome *outcome,
                                               const struct evd_changed_answer *changed, size_t changed_count);
+
+/** Withdraw somebody else's session if it holds a slot. What its draft holds becomes a conflict copy. */
+void evd_session_release(struct evd_call *call, const struct evd_session_reads *read);
 
 /* Save and Complete as parts of another command. They own call->state; the command keeps its own in `extra`. */
 struct evd_save_options {

@@ -27,13 +27,12 @@ static void want_stages(struct evd_call *call, struct evd_session_reads *read, e
     }
 }
 
-static void scan_sessions(struct evd_call *call, struct evd_session_reads *read) {
-    struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = call->ids.study},
-                                {.kind = EVD_VALUE_UUID, .uuid = call->ids.form}};
+static void scan_sessions(struct evd_call *call, struct evd_session_reads *read, evd_uuid study, evd_uuid form) {
+    struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = study}, {.kind = EVD_VALUE_UUID, .uuid = form}};
     struct evd_scan scan = {
         .index = EVD_INDEX_sessions_of_study, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_SESSION_HEADS};
     evd_reader_scan(call, &scan, &read->sessions, &read->session_count);
-    read->sessions = evd_sessions_resolve(call, read->study, call->ids.form, read->sessions, &read->session_count);
+    read->sessions = evd_sessions_resolve(call, read->study, form, read->sessions, &read->session_count);
 }
 
 static bool holds_text(const struct evd_session_draft *draft) {
@@ -146,6 +145,11 @@ static void follow_link(struct evd_call *call, struct evd_session_reads *read, v
     evd_reader_fetch(call);
 }
 
+static void unpack_base(struct evd_session_reads *read) {
+    read->is_pinned = read->base_map != NULL && evd_pin_map_has_valid_packs(read->base_map) &&
+                      evd_pins_unpack(read->base_map->pins, &read->base_pins);
+}
+
 void evd_session_read(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases,
                       void (*want_first)(struct evd_call *), void (*want_then)(struct evd_call *)) {
     const struct evd_stage *route;
@@ -164,15 +168,14 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
     if (want_first != NULL) want_first(call);
     evd_reader_fetch(call);
     follow_link(call, read, want_first);
-    read->is_pinned = read->base_map != NULL && evd_pin_map_has_valid_packs(read->base_map) &&
-                      evd_pins_unpack(read->base_map->pins, &read->base_pins);
+    unpack_base(read);
     bool is_others = !evd_uuid_is_nil(bases.author) && read->session != NULL;
     if (is_others) bases.stage = release_route(read);
     want_stages(call, read, bases.stage);
     want_keeping(call, read, bases);
     if (want_then != NULL) want_then(call);
     evd_reader_fetch(call);
-    scan_sessions(call, read);
+    scan_sessions(call, read, call->ids.study, call->ids.form);
     if (!evd_study_exists(read->study) || read->form == NULL || !read->route_is_bound) return;
     if (evd_study_is_there(read->study))
         read_admission(call, read, bases);
@@ -180,6 +183,27 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
         read->scopes = evd_study_not_found(read->study, evd_call_arena(call));
     want_refused(call, read, bases);
     evd_reader_fetch(call);
+}
+
+struct evd_outcome evd_session_read_stored(struct evd_call *call, struct evd_session_reads *read) {
+    const struct evd_form_session *session = read->session;
+    read->author = session->author;
+    read->session_id = session->base.id;
+    read->session_study = session->study;
+    EVD_WANT(call, STUDY, session->study, &read->study);
+    EVD_WANT(call, FORM, session->form, &read->form);
+    EVD_WANT(call, PIN_MAP, session->current_version, &read->base_map);
+    EVD_WANT(call, FORM_SESSION_VERSION, session->current_version, &read->base_version);
+    want_keeping(call, read,
+                 (struct evd_session_bases){.author = session->author, .base_version = session->current_version});
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    read->study = evd_study_primary_read(call, read->study);
+    unpack_base(read);
+    if (read->study == NULL || read->form == NULL || (session->version_seq > 0 && !read->is_pinned))
+        return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    scan_sessions(call, read, read->study->base.id, session->form);
+    read->update = evd_study_updates_read(call, workflow, &read->study, 1);
+    return evd_ok();
 }
 
 /* What a request consumes must be what is stored; without one, nothing typed may be there that nobody holds. */

@@ -1,6 +1,7 @@
 #include "commands/session/session.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 
 /* The new head of the session: made by the first version, replaced by later ones. */
@@ -10,7 +11,7 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
                                                              : EVD_NEW(evd_call_arena(call), struct evd_form_session);
     session->base.id = read->session_id;
     session->study = read->session_study;
-    session->form = call->ids.form;
+    session->form = read->form->base.id;
     session->author = read->author;
     session->route_stage = outcome->stage;
     if (read->admitted_under != NULL) session->admitted_under = read->admitted_under;
@@ -34,8 +35,8 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
 
 /* Reads and exports leave no trace, so a client cannot vouch for a caller whose role shows colleagues' answers. */
 static bool could_read_others(const struct evd_call *call, const struct evd_session_reads *read) {
-    if (!evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(read->study, call->ids.form))) &&
-        evd_gold_is_visible(read->study, call->ids.form, call->membership))
+    if (!evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(read->study, read->form->base.id))) &&
+        evd_gold_is_visible(read->study, read->form->base.id, call->membership))
         return true;
     if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS)) return false;
     for (size_t i = 0; i < read->session_count; i++)
@@ -52,20 +53,21 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .base.id = session->current_version,
         .session = read->session_id,
         .study = read->session_study,
-        .form = call->ids.form,
+        .form = read->form->base.id,
         .author = read->author,
         .actor = is_own ? evd_uuid_nil() : call->caller,
+        .operation = call->ids.operation,
         .seq = session->version_seq,
         .kind = evd_name_of(outcome->kind),
         .command_id = call->command_id,
         .base_version = read->session == NULL ? evd_uuid_nil() : read->session->current_version,
-        .form_version = evd_form_version_id(call->ids.project, call->ids.form, outcome->form_version),
+        .form_version = evd_form_version_id(call->ids.project, read->form->base.id, outcome->form_version),
         .form_version_seq = outcome->form_version,
         .route_stage = outcome->stage,
         .draft_etag = read->draft == NULL ? 0 : read->draft->etag,
         .pin_count = (int64_t)outcome->pins.count,
         .changed_count = (int64_t)evd_pins_changed(read->base_pins, outcome->pins),
-        .questioned = evd_uuids_contain(evd_task_find(read->study, call->ids.form)->questioned, read->author),
+        .questioned = evd_uuids_contain(evd_task_find(read->study, read->form->base.id)->questioned, read->author),
         .exposures_declared = declared,
         .exposures_declared_so_far =
             declared && (read->base_version == NULL || read->base_version->exposures_declared_so_far),
@@ -111,11 +113,11 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     size_t count = 0;
     for (size_t i = 0; i < read->session_count; i++)
         if (!evd_uuid_equal(read->sessions[i]->base.id, session->base.id)) heads[count++] = read->sessions[i];
-    heads[count++] = session;
     struct evd_study *study = read->update->study;
+    if (evd_study_counts_session(study, session)) heads[count++] = session;
     struct evd_form_summary *entry = evd_summary_of_form(read->form, heads, count, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
-    evd_claim_release(study, call->ids.form, read->author, arena);
+    evd_claim_release(study, read->form->base.id, read->author, arena);
     if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);
     evd_study_update_write(call, read->update);
     return study->base.version;
@@ -161,4 +163,17 @@ struct evd_session_receipt *evd_session_write(struct evd_call *call, const struc
     receipt.study_version = write_study(call, read, session);
     answer(call, &receipt, changed, changed_count);
     return evd_arena_copy(evd_call_arena(call), &receipt, sizeof receipt);
+}
+
+void evd_session_release(struct evd_call *call, const struct evd_session_reads *read) {
+    static const struct evd_exposed nothing;
+    const struct evd_session_outcome outcome = {.kind = EVD_VERSION_WITHDRAW,
+                                                .stage = read->session->route_stage,
+                                                .form_version = read->session->pinned_form_version,
+                                                .pins = read->base_pins,
+                                                .exposed = &nothing};
+    if (evd_session_has_place(read->session))
+        (void)evd_session_write(call, read, &outcome, NULL, 0);
+    else
+        (void)write_draft(call, read, read->session->current_version);
 }

@@ -58,25 +58,29 @@ static struct evd_outcome withdraw_refuse(struct evd_call *call) {
 static void withdraw_derive(struct evd_call *call) {
     const struct withdraw *state = call->state;
     struct evd_session_outcome outcome = {.kind = EVD_VERSION_WITHDRAW,
-                                          .stage =
-                                              is_others(call) ? state->read.session->route_stage : bases_of(call).stage,
+                                          .stage = bases_of(call).stage,
                                           .form_version = state->read.session->pinned_form_version,
                                           .pins = state->read.base_pins,
                                           .exposed = &state->exposed};
     evd_session_write(call, &state->read, &outcome, NULL, 0);
-    if (is_others(call))
-        evd_notify(call, (struct evd_notice){EVD_NOTICE_CLAIM_RELEASED, outcome.stage, call->ids.study},
-                   state->read.author);
+}
+
+static void release_derive(struct evd_call *call) {
+    const struct evd_session_reads *read = &((const struct withdraw *)call->state)->read;
+    evd_session_release(call, read);
+    evd_notify(call, (struct evd_notice){EVD_NOTICE_CLAIM_RELEASED, read->session->route_stage, call->ids.study},
+               read->author);
 }
 
 #define WITHDRAWAL                                                                                                     \
     .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_SIZE_LIMIT_EXCEEDED,                 \
                              EVD_VALIDATION_FAILED, EVD_DRAFT_LEASE_HELD),                                             \
-    .read = withdraw_read, .refuse = withdraw_refuse, .derive = withdraw_derive
+    .read = withdraw_read, .refuse = withdraw_refuse
 
 const struct evd_command evd_command_withdraw = {
     EVD_SESSION_COMMAND("Withdraw", "withdraw", withdraw_request),
     WITHDRAWAL,
+    .derive = withdraw_derive,
 };
 
 const struct evd_command evd_command_release_place = {
@@ -91,4 +95,5 @@ const struct evd_command evd_command_release_place = {
     .answer = &evd_type_session_receipt,
     .lanes = evd_lane_of_study,
     WITHDRAWAL,
+    .derive = release_derive,
 };

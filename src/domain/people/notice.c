@@ -1,5 +1,7 @@
 #include "evidenced/domain/people/notice.h"
 
+#include "evidenced/domain/results/study_label.h"
+
 const char *evd_notice_message(const struct evd_notice_content *content) {
     static const char *const messages[] = {
         [EVD_NOTICE_ASSIGNED] = "A study was assigned to you for reconciliation",
@@ -28,6 +30,22 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
     return known ? messages[kind.value] : "You have a new notice";
+}
+
+static struct evd_text quoted(struct evd_text name, struct evd_arena *arena) {
+    struct evd_text start = evd_text_cut(name, EVD_LIMIT_NAME_BYTES / 3);
+    return evd_text_print(arena, "“" EVD_TEXT_FMT "%s”", EVD_TEXT_ARG(start),
+                          start.size_bytes < name.size_bytes ? "…" : "");
+}
+
+struct evd_text evd_notice_departure_message(const struct evd_stage *stage, const struct evd_study *study,
+                                             struct evd_arena *arena) {
+    struct evd_text subject = EVD_TEXT("At least one study"), name = quoted(stage->name, arena);
+    if (study != NULL)
+        subject = quoted(study->title.size_bytes > 0 ? study->title : evd_study_label(study, arena), arena);
+    return evd_text_print(arena,
+                          EVD_TEXT_FMT " has left the completed stage " EVD_TEXT_FMT ", so its results have changed",
+                          EVD_TEXT_ARG(subject), EVD_TEXT_ARG(name));
 }
 
 bool evd_mail_address_is_valid(struct evd_text address) {

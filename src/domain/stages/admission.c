@@ -15,6 +15,16 @@ const struct evd_stage_rules *evd_workflow_stage(const struct evd_workflow *work
     return NULL;
 }
 
+bool evd_workflow_is_fenced(const struct evd_workflow *workflow) {
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage_rules *rules = &workflow->stages[i];
+        if (rules->stage->fence != NULL || (rules->form != NULL && rules->form->fence != NULL) ||
+            (rules->profile != NULL && rules->profile->fence != NULL))
+            return true;
+    }
+    return false;
+}
+
 evd_uuid evd_slot_scope(struct evd_slot slot) {
     const struct evd_form *form = slot.rules->form;
     const struct evd_profile *profile = slot.rules->profile;

@@ -55,6 +55,7 @@ const OPERATIONS: Partial<Record<Schemas['OperationKind'], [name: string, path: 
   batchOpening: ['opening a batch', 'stages'],
   definitionDeletion: ['deleting a stage, a form or criteria', 'stages'],
   goldApproval: ['approving final answers', 'conflicts'],
+  workWithdrawal: ['withdrawing a member’s work', 'team'],
   merge: ['merging two studies', 'duplicates'],
   split: ['separating two studies', 'studies'],
   duplicateSearch: ['searching for duplicates', 'duplicates'],

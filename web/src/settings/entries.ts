@@ -25,6 +25,7 @@ const ACTIONS: Record<string, string | null> = {
   RequestProjectDump: 'Requested a complete copy',
   LoadProject: 'Loaded the project from a complete copy',
   SetMember: 'Changed a member’s roles',
+  WithdrawMemberWork: 'Began withdrawing a member’s work',
   CreateInvitation: 'Created an invitation',
   DeleteFile: 'Deleted a colleague’s file',
   RevokeInvitation: 'Revoked an invitation',

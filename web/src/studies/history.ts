@@ -46,7 +46,7 @@ async function readEvents(api: ProjectApi, study: string): Promise<Entry[]> {
 
 function causeOf(cause: Schemas['DecisionView'] | null): string {
   if (!cause) return 'the votes were counted again';
-  if (cause.withdrawn) return 'vote withdrawn';
+  if (cause.withdrawn) return cause.actorId ? 'vote withdrawn by an administrator' : 'vote withdrawn';
   if (cause.overruleReason) return `overruled to ${cause.decision}`;
   return `${cause.inputs?.length ? 'conflict resolved' : 'vote'} to ${cause.decision}`;
 }

@@ -5,8 +5,11 @@ import { consoleUrl } from '../auth';
 import { useProject } from '../context';
 import { nameOf, useMembers } from '../ui/members';
 import { Button, Choice, Field } from '../ui/controls';
-import { dateTime, toggled, words } from '../ui/format';
+import { count, dateTime, toggled, words } from '../ui/format';
 import { Badge, Card, Note, Page, PagedList } from '../ui/layout';
+import { queryClient } from '../ui/query';
+import { hasNamesake, sharedNames } from './namesakes';
+import { WithdrawWork } from './withdraw-work';
 
 type Role = Schemas['Role'];
 
@@ -38,7 +41,9 @@ function RolePicker({ label, roles, onChange }: { label: string; roles: Role[]; 
   );
 }
 
-function Member({ member, reload }: { member: Schemas['MemberView']; reload: () => Promise<void> }) {
+type MemberProps = { member: Schemas['MemberView']; reload: () => Promise<unknown>; onWithdraw: () => void };
+
+function Member({ member, reload, onWithdraw }: MemberProps) {
   const { api, refresh } = useProject(),
     [roles, setRoles] = useState<Role[]>();
   const { investigatorId, version } = member,
@@ -52,7 +57,16 @@ function Member({ member, reload }: { member: Schemas['MemberView']; reload: () 
       .then(() => setRoles(undefined));
   return (
     <>
-      <strong class="grow">{name}</strong>
+      <div class="grow">
+        <p>
+          <strong>{name}</strong>
+        </p>
+        {hasNamesake(member, members) && (
+          <small>
+            Shares this name. {version === 1 ? 'Joined' : 'Last changed'} {dateTime(member.changedAt)}
+          </small>
+        )}
+      </div>
       {roles ? (
         <>
           <RolePicker label={`Roles of ${name}`} roles={roles} onChange={setRoles} />
@@ -73,6 +87,9 @@ function Member({ member, reload }: { member: Schemas['MemberView']; reload: () 
           <Button kind="quiet" onClick={() => setRoles(member.roles)}>
             Change roles
           </Button>
+          <Button kind="quiet" onClick={onWithdraw}>
+            Withdraw work
+          </Button>
         </>
       )}
     </>
@@ -84,6 +101,15 @@ export function TeamPage() {
   const [roles, setRoles] = useState<Role[]>(['reviewer']),
     [url, setUrl] = useState(''),
     [copied, setCopied] = useState('');
+  const members = useMembers();
+  const [withdrawing, setWithdrawing] = useState<Schemas['MemberView']>(),
+    [done, setDone] = useState('');
+  const reloadMembers = () => queryClient.invalidateQueries({ queryKey: [api.project, 'members'] });
+  function endWithdrawal(message = '') {
+    setWithdrawing(undefined);
+    setDone(message);
+    void reloadMembers();
+  }
   async function invite() {
     setUrl('');
     const { secret } = ok(await api.client.people.invite(api.project, { roles }));
@@ -91,9 +117,32 @@ export function TeamPage() {
   }
   return (
     <Page title="Team" lead="Reviewers screen and extract. Reconcilers and administrators resolve conflicts.">
+      {sharedNames(members).map((name) => (
+        <Note key={name} tone="warn">
+          More than one member is named “{name}”. One person with two accounts counts as two independent reviewers. If
+          that is the case, choose Withdraw work beside one of the accounts. You see a preview first.
+        </Note>
+      ))}
+      {done && <Note tone="good">{done}</Note>}
+      {withdrawing && (
+        <WithdrawWork
+          member={withdrawing}
+          name={nameOf(withdrawing.investigatorId, members)}
+          onClose={() => endWithdrawal()}
+          onDone={({ studies }) =>
+            endWithdrawal(`The account’s work on ${count(studies, 'study', 'studies')} is withdrawn.`)
+          }
+        />
+      )}
       <Card title="Members">
-        <PagedList load={(page) => api.get('/members', {}, page)} empty={null}>
-          {(member, reload) => <Member member={member} reload={reload} />}
+        <PagedList load={(page) => api.get('/members', {}, page)} version={withdrawing?.investigatorId} empty={null}>
+          {(member, reload) => (
+            <Member
+              member={member}
+              reload={() => Promise.all([reload(), reloadMembers()])}
+              onWithdraw={() => setWithdrawing(member)}
+            />
+          )}
         </PagedList>
       </Card>
       <Card title="Invite a colleague">

@@ -9,6 +9,10 @@ enum { EVD_MAIL_ADDRESS_BYTES = 254 };
 /** One static ASCII sentence without a full stop; a generic one for an unknown kind. */
 const char *evd_notice_message(const struct evd_notice_content *content);
 
+/** The sentence of a departure with both names, within EVD_LIMIT_NAME_BYTES. `study` is NULL for a sweep's notice. */
+struct evd_text evd_notice_departure_message(const struct evd_stage *stage, const struct evd_study *study,
+                                             struct evd_arena *arena);
+
 /** A plain ASCII local@domain, safe in an SMTP command and in a header. */
 bool evd_mail_address_is_valid(struct evd_text address);
 

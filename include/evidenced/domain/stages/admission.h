@@ -34,6 +34,9 @@ struct evd_slot {
 /** NULL when the project has no such stage. */
 const struct evd_stage_rules *evd_workflow_stage(const struct evd_workflow *workflow, evd_uuid stage);
 
+/** Is any stage fenced, or its form or profile? */
+bool evd_workflow_is_fenced(const struct evd_workflow *workflow);
+
 /** The id of the form or profile; nil when the stage has none that is published. */
 evd_uuid evd_slot_scope(struct evd_slot slot);
 

@@ -1,0 +1,199 @@
+/* The sweep over studies. The count and the withdrawal share its reads, so that a preview shows what will happen. */
+#include "commands/gold/gold.h"
+#include "commands/withdrawal/withdrawal.h"
+#include "evidenced/domain/screening/screening.h"
+
+#include <assert.h>
+
+enum { BATCH = 50 };
+_Static_assert(BATCH *EVD_LIMIT_SUMMARY_FORMS * 3 <= EVD_LIMIT_READ_KEYS, "a batch's sources fit one get");
+
+/* A study with work of the member. The arrays are parallel to the profiles or the tasks of its summary. */
+struct item {
+    struct evd_study_update *update;
+    struct evd_study_withdrawal change;
+    const struct evd_profile *profiles[EVD_LIMIT_SUMMARY_FORMS]; /* NULL: the member has no part in it */
+    const struct evd_decision *votes[EVD_LIMIT_SUMMARY_FORMS];
+    struct evd_decision *withdrawals[EVD_LIMIT_SUMMARY_FORMS];
+    const struct evd_gold_snapshot *gold[EVD_LIMIT_SUMMARY_FORMS];
+    struct evd_gold_publication **retractions; /* parallel to change.retracted */
+    bool is_screened;
+};
+
+struct batch {
+    struct item *items[BATCH];
+    size_t count;
+    struct evd_outcome outcome;
+};
+
+static void want_sources(struct evd_call *call, const struct evd_study *study, struct item *item) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_profile_summary *entry = &summary->profiles.items[i];
+        const struct evd_vote *vote = evd_screening_vote(entry, item->change.member);
+        if (!evd_withdrawal_affects(entry, item->change.member)) continue;
+        item->is_screened = true;
+        EVD_WANT(call, PROFILE, entry->profile, &item->profiles[i]);
+        if (vote != NULL) EVD_WANT(call, DECISION, vote->decision, &item->votes[i]);
+    }
+    for (size_t i = 0; i < summary->tasks.count; i++)
+        EVD_WANT(call, GOLD_SNAPSHOT, summary->tasks.items[i].gold, &item->gold[i]);
+}
+
+static bool has_decisions(const struct item *item) {
+    return item->is_screened || item->change.retracted.count > 0;
+}
+
+/* Lists the gold to retract, and returns whether the member has any work on the study. */
+static bool find_work(const struct evd_study *study, struct item *item, struct evd_arena *arena) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->tasks.count; i++)
+        if (evd_withdrawal_retracts(item->gold[i], item->change.member))
+            EVD_LIST_PUT(arena, item->change.retracted, NULL, &summary->tasks.items[i].form);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        if (evd_withdrawal_has_session(study, summary->forms.items[i].form, item->change.member)) return true;
+    return has_decisions(item);
+}
+
+static struct evd_decision *withdrawal_of(struct evd_call *call, const struct item *item, size_t at,
+                                          struct evd_text reason) {
+    const struct evd_decision *vote = item->votes[at];
+    evd_uuid study = item->update->study->base.id;
+    const struct evd_decision withdrawal = {.base.id = evd_made_id("decision", study, call->command_id, at),
+                                            .study = study,
+                                            .profile = vote->profile,
+                                            .profile_seq = vote->profile_seq,
+                                            .route_stage = vote->route_stage,
+                                            .author = vote->author,
+                                            .actor = call->caller,
+                                            .verdict = vote->verdict,
+                                            .notes = reason,
+                                            .previous = vote->base.id,
+                                            .command_id = call->command_id,
+                                            .decided_at = call->now_ms,
+                                            .preview_seq = item->profiles[at]->preview_seq,
+                                            .unblinded = vote->unblinded,
+                                            .withdrawn = true,
+                                            .drawn_at = vote->drawn_at};
+    return evd_arena_copy(evd_call_arena(call), &withdrawal, sizeof withdrawal);
+}
+
+static struct evd_outcome apply_screening(struct evd_call *call, struct item *item, struct evd_text reason) {
+    const struct evd_canonical_summary *summary = evd_summary_of(item->update->before);
+    evd_uuid member = item->change.member;
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_profile_summary *entry = &summary->profiles.items[i];
+        bool has_vote = evd_screening_vote(entry, member) != NULL;
+        if (!evd_withdrawal_affects(entry, member)) continue;
+        if (item->profiles[i] == NULL || (has_vote && item->votes[i] == NULL))
+            return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        if (has_vote && entry->withdrawals.count >= EVD_LIMIT_SUMMARY_MEMBERS)
+            return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SUMMARY_MEMBERS, "withdrawn votes on a study");
+        if (has_vote) item->withdrawals[i] = withdrawal_of(call, item, i, reason);
+        evd_withdrawal_apply(item->update->study, item->profiles[i], member, item->withdrawals[i],
+                             evd_call_arena(call));
+    }
+    return evd_ok();
+}
+
+void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    const struct evd_study *studies[BATCH] = {0};
+    struct batch *batch = EVD_PHASE_READS(call, step, batch);
+    evd_sweep_read(call, step, (struct evd_scan){.all_of = EVD_IN_STUDY, .limit = BATCH});
+    assert(step->count <= BATCH);
+    struct item *items = EVD_NEW_ARRAY(evd_call_arena(call), struct item, step->count);
+    for (size_t i = 0; i < step->count; i++) {
+        items[i].change = (struct evd_study_withdrawal){.member = state->member, .workflow = workflow};
+        want_sources(call, step->records[i], &items[i]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < step->count; i++) {
+        if (!find_work(step->records[i], &items[i], evd_call_arena(call))) continue;
+        studies[batch->count] = step->records[i];
+        batch->items[batch->count++] = &items[i];
+    }
+    struct evd_study_update *updates = evd_study_updates_read(call, workflow, studies, batch->count);
+    for (size_t i = 0; i < batch->count && batch->outcome.code == EVD_OK; i++) {
+        struct item *item = batch->items[i];
+        item->update = &updates[i];
+        item->change.before = EVD_CHANGE(call, study, updates[i].study);
+        item->change.after = updates[i].study;
+        batch->outcome = apply_screening(call, item, state->reason);
+    }
+}
+
+struct evd_outcome evd_withdrawal_studies_refuse(struct evd_call *call, struct evd_phase_step *step) {
+    const struct batch *batch = step->reads;
+    (void)call;
+    return batch == NULL ? evd_ok() : batch->outcome;
+}
+
+bool evd_withdrawal_studies_count(struct evd_call *call, struct evd_phase_step *step) {
+    const struct batch *batch = step->reads;
+    for (size_t i = 0; i < batch->count; i++)
+        evd_withdrawal_count(&batch->items[i]->change, step->operation->result->withdrawal, evd_call_arena(call));
+    return evd_sweep_advance(call, step, 0, 0);
+}
+
+/* Valid until the next call, which copies the study's tasks. */
+static struct evd_task_reads task_of(struct evd_call *call, const struct item *item, size_t at) {
+    struct evd_study *study = item->update->study;
+    return (struct evd_task_reads){.update = item->update,
+                                   .study = study,
+                                   .task =
+                                       evd_task_change(study, item->change.retracted.items[at], evd_call_arena(call))};
+}
+
+static struct evd_outcome read_retractions(struct evd_call *call, struct item *item, struct evd_text reason) {
+    const struct evd_gold_snapshot retraction = {.published_by = call->caller, .retraction = reason};
+    size_t count = item->change.retracted.count;
+    item->retractions = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_publication *, count);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_task_reads read = task_of(call, item, i);
+        EVD_WANT(call, FORM, read.task->form, &read.form);
+        evd_reader_fetch(call);
+        if (read.form == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        item->retractions[i] = evd_gold_read(call, &read, (struct evd_gold_answers){0}, retraction);
+    }
+    return evd_ok();
+}
+
+void evd_withdrawal_decisions_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
+    if (step->operation->dry_run) return;
+    evd_withdrawal_studies_read(call, step);
+    struct batch *batch = step->reads;
+    for (size_t i = 0; i < batch->count && batch->outcome.code == EVD_OK; i++) {
+        batch->outcome = evd_withdrawal_check(call, step, &batch->items[i]->change);
+        if (batch->outcome.code == EVD_OK) batch->outcome = read_retractions(call, batch->items[i], state->reason);
+    }
+}
+
+static void write_study(struct evd_call *call, const struct item *item) {
+    for (size_t i = 0; i < EVD_LIMIT_SUMMARY_FORMS; i++)
+        if (item->withdrawals[i] != NULL) EVD_INSERT_RECORD(call, decision, item->withdrawals[i]);
+    for (size_t i = 0; i < item->change.retracted.count; i++) {
+        const struct evd_task_reads read = task_of(call, item, i);
+        evd_gold_write(call, &read, item->retractions[i]);
+    }
+    evd_study_update_write(call, item->update);
+}
+
+bool evd_withdrawal_decisions_write(struct evd_call *call, struct evd_phase_step *step) {
+    const struct batch *batch = step->reads;
+    size_t changed = 0, deferred = 0;
+    if (step->operation->dry_run) return true;
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct item *item = batch->items[i];
+        if (!has_decisions(item)) continue;
+        if (item->update->before->bulk_lock != NULL) {
+            deferred++;
+            continue;
+        }
+        write_study(call, item);
+        changed++;
+    }
+    return evd_withdrawal_advance(call, step, changed, deferred);
+}

@@ -1,0 +1,116 @@
+/*
+ * WithdrawMemberWork: count the work, remove the member, wait for their last commands, and sweep. The sweeps look only
+ * at what is left, so a second operation finishes one that was stopped.
+ */
+#include "commands/withdrawal/withdrawal.h"
+
+#include "commands/project/members.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/workload.h"
+
+#include <assert.h>
+
+static struct evd_withdrawal_counts *change_counts(struct evd_call *call, struct evd_phase_step *step) {
+    struct evd_operation_result *result = step->operation->result;
+    assert(result->withdrawal != NULL); /* set when the operation began */
+    result->withdrawal = EVD_CHANGE(call, withdrawal_counts, result->withdrawal);
+    return result->withdrawal;
+}
+
+struct evd_outcome evd_withdrawal_check(struct evd_call *call, struct evd_phase_step *step,
+                                        const struct evd_study_withdrawal *change) {
+    const struct evd_membership *membership;
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, change->member), &membership);
+    evd_reader_fetch(call);
+    if (membership != NULL && membership->roles.count > 0) return evd_outcome_of(EVD_CANCELLED);
+    if (evd_workflow_is_fenced(change->workflow)) return evd_outcome_of(EVD_FENCED);
+    struct evd_uuids *completed = &change_counts(call, step)->completed_stages;
+    evd_withdrawal_list_completed(change, completed, evd_call_arena(call));
+    return evd_outcome_of(completed->count > 0 ? EVD_STAGE_COMPLETED : EVD_OK);
+}
+
+bool evd_withdrawal_advance(struct evd_call *call, struct evd_phase_step *step, size_t changed, size_t deferred) {
+    bool is_finished = evd_sweep_advance(call, step, changed, deferred);
+    step->operation->result->changed = 0;
+    return is_finished;
+}
+
+static bool count_derive(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_withdrawal_counts *counts = change_counts(call, step);
+    if (!evd_withdrawal_studies_count(call, step)) return false;
+    if (!step->operation->dry_run && counts->completed_stages.count > 0) evd_phase_fail(step, EVD_STAGE_COMPLETED);
+    return true;
+}
+
+static void remove_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
+    struct evd_member_change *change = EVD_PHASE_READS(call, step, evd_member_change);
+    if (step->operation->dry_run) return;
+    evd_member_change_read(change, call, state->member);
+    change->revocation = evd_revocation_read(call, change->before, (struct evd_texts){0});
+}
+
+/* An administrator remains: this step runs only while the requester is one. */
+static bool remove_derive(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_member_change *change = step->reads;
+    if (change->before == NULL || change->before->roles.count == 0) return true;
+    assert(!evd_uuid_equal(change->investigator, step->operation->requested_by));
+    (void)evd_member_change_write(change, call, (struct evd_texts){0});
+    evd_revocation_write(call, change->revocation);
+    return true;
+}
+
+const struct evd_operation_plan evd_plan_work_withdrawal = {
+    .kind = EVD_OPERATION_WORK_WITHDRAWAL,
+    .state = &evd_type_work_withdrawal,
+    .needs = EVD_CAN_ADMINISTER,
+    .phases =
+        EVD_PHASES({.name = EVD_PHASE_VERIFYING,
+                    .cancellable = true,
+                    .read = evd_withdrawal_studies_read,
+                    .refuse = evd_withdrawal_studies_refuse,
+                    .derive = count_derive},
+                   {.name = EVD_PHASE_APPLYING, .cancellable = true, .read = remove_read, .derive = remove_derive},
+                   EVD_DRAIN(false),
+                   {.name = EVD_PHASE_SWEEPING,
+                    .read = evd_withdrawal_decisions_read,
+                    .refuse = evd_withdrawal_studies_refuse,
+                    .derive = evd_withdrawal_decisions_write},
+                   {.name = EVD_PHASE_SWEEPING,
+                    .read = evd_withdrawal_sessions_read,
+                    .refuse = evd_withdrawal_sessions_refuse,
+                    .derive = evd_withdrawal_sessions_write}),
+};
+
+static void begin_read(struct evd_call *call) {
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->ids.investigator), &call->state);
+}
+
+static struct evd_outcome begin_refuse(struct evd_call *call) {
+    const struct evd_withdraw_work_request *request = call->request;
+    const struct evd_membership *membership = call->state;
+    if (membership == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_uuid_equal(membership->investigator, call->caller))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Only another administrator can withdraw all of your work."));
+    if (!request->dry_run && evd_text_is_blank(request->reason)) return evd_invalid(call, "/reason", EVD_ERROR_BLANK);
+    return evd_member_refuse_stale(call, membership, request->base);
+}
+
+static void begin_derive(struct evd_call *call) {
+    const struct evd_withdraw_work_request *request = call->request;
+    const struct evd_work_withdrawal state = {.member = call->ids.investigator, .reason = request->reason};
+    struct evd_operation_result *result = EVD_NEW(evd_call_arena(call), struct evd_operation_result);
+    result->withdrawal = EVD_NEW(evd_call_arena(call), struct evd_withdrawal_counts);
+    const struct evd_operation_start start = {.state = &state, .dry_run = request->dry_run, .result = result};
+    evd_receipt_of_operation(call, evd_operation_begin(call, &evd_plan_work_withdrawal, start));
+}
+
+const struct evd_command evd_command_withdraw_member_work = {
+    EVD_DEFINITION_COMMAND("WithdrawMemberWork", "/members/{investigator}/withdraw-work", withdraw_work_request,
+                           operation_view),
+    .commit = EVD_COMMIT_OPERATION,
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_VALIDATION_FAILED),
+    .read = begin_read,
+    .refuse = begin_refuse,
+    .derive = begin_derive,
+};

@@ -1,0 +1,108 @@
+#include "evidenced/domain/people/withdrawal.h"
+
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/move.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+static bool is_adjudicator(const struct evd_profile_summary *entry, evd_uuid member) {
+    return entry->adjudication != NULL && evd_uuid_equal(entry->adjudication->reviewer, member);
+}
+
+bool evd_withdrawal_affects(const struct evd_profile_summary *entry, evd_uuid member) {
+    return evd_screening_vote(entry, member) != NULL || is_adjudicator(entry, member);
+}
+
+bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, evd_uuid member) {
+    const struct evd_summary_member *session = evd_task_reviewer(study, form, member);
+    return session->version_seq > 0 && session->state.value != EVD_SESSION_WITHDRAWN;
+}
+
+bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid member) {
+    return gold != NULL && evd_uuid_equal(gold->published_by, member) && !evd_uuid_is_nil(gold->saved);
+}
+
+void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *profile, evd_uuid member,
+                          const struct evd_decision *withdrawal, struct evd_arena *arena) {
+    const struct evd_profile_summary *before = evd_screening_find(study, profile->base.id);
+    assert((withdrawal != NULL) == (evd_screening_vote(before, member) != NULL));
+    assert(withdrawal == NULL || withdrawal->withdrawn);
+    if (is_adjudicator(before, member)) {
+        struct evd_profile_summary entry = *before;
+        struct evd_canonical_summary *summary = evd_summary_change(study, arena);
+        entry.adjudication = NULL;
+        entry.adjudicated_inputs = (struct evd_uuids){0};
+        EVD_LIST_PUT(arena, summary->profiles, before, &entry);
+    }
+    for (size_t i = study->superseded_votes.count; i-- > 0;) {
+        const struct evd_superseded_vote *old = &study->superseded_votes.items[i];
+        if (evd_uuid_equal(old->profile, profile->base.id) && evd_uuid_equal(old->vote->reviewer, member))
+            EVD_LIST_PUT(arena, study->superseded_votes, old, NULL);
+    }
+    evd_screening_apply(study, profile, withdrawal, arena);
+}
+
+static void count_screening(const struct evd_study_withdrawal *change, const struct evd_profile_summary *entry,
+                            struct evd_withdrawal_counts *counts) {
+    int result = entry->outcome->final.value;
+    counts->votes += evd_screening_vote(entry, change->member) != NULL;
+    counts->adjudications += is_adjudicator(entry, change->member) && !evd_uuid_is_nil(entry->outcome->adjudication);
+    counts->outcomes += (result == EVD_SCREENING_INCLUDED || result == EVD_SCREENING_EXCLUDED) &&
+                        result != evd_screening_find(change->after, entry->profile)->outcome->final.value;
+}
+
+static void count_form(const struct evd_study_withdrawal *change, evd_uuid form, struct evd_withdrawal_counts *counts) {
+    struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
+    const struct evd_membership blinded = {.roles = {roles, sizeof roles / sizeof *roles}};
+    const struct evd_study *study = change->before;
+    if (!evd_form_work_is_visible(&blinded, evd_uuid_nil(), change->workflow, study, form)) return;
+    bool has_session = evd_withdrawal_has_session(study, form, change->member);
+    int standing = evd_task_reviewer(study, form, change->member)->standing.value;
+    bool is_candidate = has_session && evd_standing_qualifies((enum evd_standing)standing);
+    counts->forms += has_session;
+    counts->gold += evd_uuids_contain(change->retracted, form) ||
+                    (is_candidate && evd_task_state_of(study, form) == EVD_TASK_RECONCILED);
+}
+
+static int64_t total_of(const struct evd_withdrawal_counts *counts) {
+    return counts->votes + counts->adjudications + counts->forms + counts->gold;
+}
+
+void evd_withdrawal_count(const struct evd_study_withdrawal *change, struct evd_withdrawal_counts *counts,
+                          struct evd_arena *arena) {
+    const struct evd_canonical_summary *summary = evd_summary_of(change->before);
+    int64_t earlier = total_of(counts);
+    if (change->before->removed != NULL) return;
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        count_screening(change, &summary->profiles.items[i], counts);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        count_form(change, summary->forms.items[i].form, counts);
+    counts->studies += total_of(counts) > earlier;
+    evd_withdrawal_list_completed(change, &counts->completed_stages, arena);
+}
+
+static bool changes_stage(const struct evd_study_withdrawal *change, const struct evd_stage_rules *rules,
+                          struct evd_arena *arena) {
+    const struct evd_study *study = change->before;
+    if (!evd_position_counts(evd_study_stage_position(rules, study, arena))) return false;
+    return evd_withdrawal_affects(evd_screening_find(study, rules->settings->profile), change->member) ||
+           evd_withdrawal_has_session(study, rules->settings->form, change->member) ||
+           evd_uuids_contain(change->retracted, rules->settings->form) ||
+           evd_move_classify(rules, study, change->after, arena) != EVD_MOVE_FREE;
+}
+
+void evd_withdrawal_list_completed(const struct evd_study_withdrawal *change, struct evd_uuids *stages,
+                                   struct evd_arena *arena) {
+    for (size_t i = 0; i < change->workflow->count && stages->count < EVD_LIMIT_BLOCKERS; i++) {
+        const struct evd_stage_rules *rules = &change->workflow->stages[i];
+        if (rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED &&
+            !evd_uuids_contain(*stages, rules->stage->base.id) && changes_stage(change, rules, arena))
+            EVD_LIST_PUT(arena, *stages, NULL, &rules->stage->base.id);
+    }
+}
