@@ -88,10 +88,25 @@ static void compose(const struct evd_link_mail *mail, enum evd_credential_kind k
                    mail->url, evd_credential_lifetime_ms(kind) / 60000);
 }
 
+static void compose_address_change(const struct evd_link_mail *mail, struct evd_text origin,
+                                   struct evd_message *ret_message) {
+    ret_message->subject = "Your sign-in address for evidenced has changed";
+    (void)snprintf(ret_message->address, sizeof ret_message->address, "%s", mail->address);
+    (void)snprintf(ret_message->body, sizeof ret_message->body,
+                   "This address was replaced or removed in your account at " EVD_TEXT_FMT ", and gets no more sign-in "
+                   "links.\r\n\r\nIf you did not do this, somebody else is using your account. Ask the person who runs "
+                   "the server to sign them out and to give you a recovery link.\r\n",
+                   EVD_TEXT_ARG(origin));
+}
+
 bool evd_daemon_next_link(void *self, struct evd_message *ret_message) {
     struct evd_daemon_sign_in *sign_in = ((struct evd_daemon *)self)->sign_in;
     struct evd_link_mail mail;
     while (sign_in != NULL && dequeue(sign_in, &mail)) {
+        if (mail.is_former_address) {
+            compose_address_change(&mail, sign_in->edge.service.origin, ret_message);
+            return true;
+        }
         bool signs_in = mail.url[0] == '\0';
         if (signs_in && !create_link(sign_in, &mail)) continue;
         compose(&mail, signs_in ? EVD_CREDENTIAL_MAIL_LINK : EVD_CREDENTIAL_ADDRESS_LINK, ret_message);

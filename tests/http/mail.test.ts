@@ -128,6 +128,10 @@ test('sign-in links go only to a confirmed address, three at a time, and the res
     assert.deepEqual(mail.to, [to]);
     return new RegExp(`${ORIGIN}/app/#/${page}/(\\S+)`).exec(mail.text)![1]!;
   }
+  async function toldOfChange(to: string): Promise<void> {
+    const mail = await received();
+    assert.deepEqual([mail.to, mail.headers.Subject], [[to], 'Your sign-in address for evidenced has changed']);
+  }
   const setAddress = (who: Browser, address: string) => body(who.ask('PUT', '/v1/me/sign-in/address', { address })).then(() => mailed('confirm-address', address));
 
   const mistyped = await setAddress(ada, 'eve@example.org'), secret = await setAddress(ada, 'Ada@example.org');
@@ -145,6 +149,7 @@ test('sign-in links go only to a confirmed address, three at a time, and the res
   assert.equal(phone.id, ada.id);
   assert.equal((await body(phone.ask('PUT', '/v1/me/mail', { enabled: true }))).address, 'Ada@example.org');
   await body(ada.ask('DELETE', '/v1/me/sign-in/address'));
+  await toldOfChange('Ada@example.org');
   assert.equal((await new Browser(daemon).useLink(links[1]!)).status, 409);
   assert.equal((await body(ada.ask('GET', '/v1/me/mail'))).address, null);
 
@@ -157,4 +162,5 @@ test('sign-in links go only to a confirmed address, three at a time, and the res
   const [deferred, retried] = await Promise.all([daemon.logged('link-mail-deferred'), setAddress(cy, 'grey@example.org')]);
   assert.equal(deferred['smtp_status'], 451);
   await body(confirm(cy, retried));
+  await toldOfChange('cy@example.org');
 });

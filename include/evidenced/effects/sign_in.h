@@ -23,6 +23,7 @@ struct evd_token_grant {
 struct evd_link_mail {
     char address[EVD_LINK_ADDRESS_BYTES + 1];
     char url[EVD_LINK_URL_BYTES + 1]; /* a link that confirms the address; empty: a sign-in link is requested */
+    bool is_former_address;           /* no link: tells the address that it was replaced or removed */
 };
 
 struct evd_sign_in_service {

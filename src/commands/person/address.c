@@ -83,6 +83,10 @@ static void change_address(struct evd_call *call, struct change *state, struct e
     if (!is_same && address.size_bytes > 0) EVD_INSERT_RECORD(call, address_owner, &owner);
     if (person->address.size_bytes > 0 && evd_text_equal(person->address, person->sign_in_address))
         person->address = address;
+    if (!is_same && person->sign_in_address.size_bytes > 0 && call->sends_mail) {
+        send_after_commit(call, person->sign_in_address, EVD_TEXT(""));
+        call->sign_in.mail->is_former_address = true;
+    }
     person->sign_in_address = address;
     person->pending_address = (struct evd_text){0};
     evd_account_revoke_links(&state->own.account);
