@@ -195,6 +195,42 @@ test('skips bar the statement, hand work leaves p alone, and a later vote repeat
   await verified(review);
 });
 
+test('a study that a reviewer holds without a vote bars the statement', async () => {
+  const { review, screening, screen, ada } = await setUp('single', 31), ben = await review.member('reviewer');
+  await ranked(screening);
+  const { study } = await screening.next(ben);
+  await screen(ada, 22);
+  assert.match((await ranked(screening, '?recallTarget=0.55')).stopping!.statement, /until the skipped studies are screened \(now 1\)/);
+  await body(screening.decide(ben, study!, 'exclude'));
+  assert.equal((await ranked(screening, '?recallTarget=0.55')).stopping!.canStop, true);
+});
+
+test('a corrected vote in an earlier stage leaves p alone, and a study that arrives or returns restarts the test', async () => {
+  const review = await Review.create(daemon, 'Trials'), { admin, path } = review, ada = await review.member('reviewer');
+  await review.addStudies(Array.from({ length: 14 }, (_, i) => ({ title: `Trial n${i}` })));
+  const single = { agreement: { mode: 'single' as const } }, abstracts = await Screening.add(review, single);
+  for (const [i, study] of review.studies.entries()) await body(abstracts.decide(ada, study, i < 10 ? 'include' : 'exclude'));
+  const texts = await Screening.add(review, single, { order: 'priority', requiresInclude: abstracts.profile });
+  const correct = async (study: string, verdict: 'include' | 'exclude') =>
+    body(abstracts.decide(ada, study, verdict, { baseDecision: (await abstracts.read(ada, study)).own!.id }));
+  const tested = () => ranked(texts).then(({ stopping }) => [stopping!.p, stopping!.pSinceArrival ?? stopping!.p]);
+  const seen: string[] = [];
+  while (seen.length < 4) seen.push(await ranked(texts).then(() => screenNext(texts, ada, () => false)));
+  const unseen = review.studies.filter(study => !seen.includes(study));
+  assert.deepEqual(await tested(), ['0.6', '0.6']);
+  for (const study of unseen.slice(0, 4)) await correct(study, 'exclude');
+  await body(admin.post(`${path}/studies/${review.studies[13]}/remove`, { reason: 'Never in this stage' }));
+  assert.deepEqual(await tested(), ['0.6', '0.6']);
+  await correct(unseen[0]!, 'include');
+  assert.deepEqual(await tested(), ['0.6', '1']);
+  await body(admin.post(`${path}/studies/${unseen[0]}/remove`, { reason: 'Not a study' }));
+  await body(admin.post(`${path}/studies/${unseen[5]}/remove`, { reason: 'By mistake' }));
+  assert.deepEqual(await tested(), ['0.6', '0.6']);
+  await body(admin.post(`${path}/studies/${unseen[5]}/restore`, {}));
+  assert.deepEqual(await tested(), ['0.6', '1']);
+  await verified(review);
+});
+
 test('a record that was set aside is screened when citation searching finds it, and an update counts it', async () => {
   const review = await Review.create(daemon, 'Trials'), { admin, path } = review, ada = await review.member('reviewer');
   await review.addStudies([0, 1, 2, 3, 4].map(i => ({ title: `Trial ${i}`, doi: `10.1000/${i}` })));

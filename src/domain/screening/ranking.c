@@ -53,6 +53,18 @@ static bool is_skipped(const struct evd_study *study, evd_uuid stage) {
     return false;
 }
 
+/* An expired claim counts too: the study was passed over while it lasted. */
+static int64_t held_since(const struct evd_study *study, evd_uuid profile) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    int64_t since = 0;
+    for (size_t i = 0; i < summary->claims.count; i++) {
+        const struct evd_claim *claim = &summary->claims.items[i];
+        if (evd_uuid_equal(claim->scope, profile) && (since == 0 || claim->claimed_at < since))
+            since = claim->claimed_at;
+    }
+    return since;
+}
+
 static struct evd_ranking_row row_of_present(const struct evd_stage_rules *rules, const struct evd_study *study,
                                              struct evd_arena *arena) {
     struct evd_ranking_row row = {.study = study->base.id, .added_at = study->added_at};
@@ -61,13 +73,17 @@ static struct evd_ranking_row row_of_present(const struct evd_stage_rules *rules
     if (position == EVD_POSITION_WAITING)
         row.is_unavailable = evd_position_for_profile(rules->workflow, rules->settings->requires_include, &facts,
                                                       arena) != EVD_POSITION_SET_ASIDE;
-    if (position == EVD_POSITION_NOT_RETRIEVED) row.left_at = UINT64_MAX;
-    if (position < EVD_POSITION_SET_ASIDE) return row;
+    if (position < EVD_POSITION_SET_ASIDE) {
+        row.left_at = UINT64_MAX;
+        return row;
+    }
     row.is_record = true;
     row.random_key = study->random_key;
     set_label(&row, evd_screening_find(study, rules->settings->profile), rules->profile, arena);
     if (row.label != EVD_UNLABELLED && row.drawn_at == 0) row.left_at = UINT64_MAX;
     row.is_skipped = is_skipped(study, rules->settings->stage);
+    if (row.label == EVD_UNLABELLED && !row.is_skipped && rules->settings->closure == NULL)
+        row.held_since = held_since(study, rules->settings->profile);
     row.is_set_aside = position == EVD_POSITION_SET_ASIDE &&
                        evd_position_for_profile(rules->workflow, rules->settings->profile, &facts, arena) == position;
     if (rules->stage != NULL) set_offer(&row, evd_pool_entry_of(rules, study, arena));
@@ -80,21 +96,17 @@ struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, c
     struct evd_ranking_row row = {.study = study == NULL ? evd_uuid_nil() : study->base.id};
     if (study == NULL || rules->profile == NULL) return row;
     if (evd_study_is_there(study)) return row_of_present(rules, study, arena);
-    struct evd_study present = *study;
-    present.removed = NULL;
-    const struct evd_ranking_row before = row_of_present(rules, &present, arena);
     row.added_at = study->added_at;
-    if (before.is_record || before.left_at != 0)
-        row.left_at = (evd_stamp)(study->removed->at + 1) << EVD_STAMP_COUNTER_BITS;
+    row.left_at = (evd_stamp)(study->removed->at + 1) << EVD_STAMP_COUNTER_BITS;
     return row;
 }
 
 bool evd_ranking_rows_equal(const struct evd_ranking_row *a, const struct evd_ranking_row *b) {
     return a->is_record == b->is_record && a->label == b->label && a->drawn_at == b->drawn_at &&
-           a->left_at == b->left_at && a->is_set_aside == b->is_set_aside && a->is_untouched == b->is_untouched &&
-           a->is_undecided == b->is_undecided && a->is_unavailable == b->is_unavailable &&
-           a->is_offered == b->is_offered && a->is_skipped == b->is_skipped && a->reviewers == b->reviewers &&
-           evd_uuid_equal(a->not_for, b->not_for);
+           a->left_at == b->left_at && a->held_since == b->held_since && a->is_set_aside == b->is_set_aside &&
+           a->is_untouched == b->is_untouched && a->is_undecided == b->is_undecided &&
+           a->is_unavailable == b->is_unavailable && a->is_offered == b->is_offered && a->is_skipped == b->is_skipped &&
+           a->reviewers == b->reviewers && evd_uuid_equal(a->not_for, b->not_for);
 }
 
 evd_stamp evd_ranking_drawn_at(const struct evd_study *study, const struct evd_profile *profile, evd_uuid reviewer,

@@ -16,6 +16,7 @@ struct event {
 void evd_ranking_counter_init(struct evd_ranking_counter *counter, struct evd_arena *arena) {
     *counter = (struct evd_ranking_counter){0};
     evd_buffer_init(&counter->events, arena, EVD_KIB);
+    evd_buffer_init(&counter->holds, arena, EVD_KIB);
 }
 
 void evd_ranking_counter_add(struct evd_ranking_counter *counter, const struct evd_ranking_row *row) {
@@ -37,6 +38,8 @@ void evd_ranking_counter_add(struct evd_ranking_counter *counter, const struct e
     tally->checksum = (int64_t)(((uint64_t)tally->checksum + evd_ranking_row_checksum(row)) & INT64_MAX);
     if (row->added_at > tally->added_until) tally->added_until = row->added_at;
     if (row->label == EVD_UNLABELLED && row->added_at > counter->arrived_at) counter->arrived_at = row->added_at;
+    if (row->entered_at > counter->entered_at) counter->entered_at = row->entered_at;
+    if (row->held_since != 0) evd_buffer_add(&counter->holds, &row->held_since, sizeof row->held_since);
 }
 
 /* A tie is broken in the way that gives the larger p. */
@@ -64,6 +67,17 @@ static struct evd_text departures_of(const struct event *events, size_t count, s
     return evd_buffer_text(&packed);
 }
 
+static int64_t count_passed_over(const struct evd_buffer *holds, const struct event *events, size_t count) {
+    int64_t passed = 0, since;
+    for (size_t draws = 0; draws < EVD_RANKING_PASSES; draws += !events[--count].is_departure)
+        if (count == 0) return 0;
+    for (size_t at = 0; at < holds->size_bytes; at += sizeof since) {
+        memcpy(&since, holds->bytes + at, sizeof since);
+        passed += since <= evd_stamp_ms(events[count].at);
+    }
+    return passed;
+}
+
 struct evd_ranking_tally *evd_ranking_counter_tally(const struct evd_ranking_counter *counter, int64_t opened_at,
                                                     struct evd_arena *arena) {
     struct evd_ranking_tally *tally = evd_arena_copy(arena, &counter->tally, sizeof *tally);
@@ -72,6 +86,7 @@ struct evd_ranking_tally *evd_ranking_counter_tally(const struct evd_ranking_cou
     uint8_t *bits = EVD_NEW_ARRAY(arena, uint8_t, count / CHAR_BIT + 1);
     memcpy(events, counter->events.bytes, counter->events.size_bytes);
     qsort(events, count, sizeof *events, by_time);
+    if (counter->entered_at > opened_at) opened_at = counter->entered_at;
     for (const struct event *event = events; event < events + count; event++) {
         bool is_since_import = evd_stamp_ms(event->at) >= counter->arrived_at;
         tally->included_before += event->is_included && !is_since_import;
@@ -82,6 +97,7 @@ struct evd_ranking_tally *evd_ranking_counter_tally(const struct evd_ranking_cou
     }
     tally->drawn = (int64_t)drawn;
     tally->drawn_labels = (struct evd_text){(const char *)bits, (drawn + CHAR_BIT - 1) / CHAR_BIT};
+    tally->skipped += count_passed_over(&counter->holds, events, count);
     tally->departures = departures_of(events, count, arena);
     return tally;
 }

@@ -8,7 +8,8 @@
 enum {
     EVD_RANKED_STAGES = 8, /* in a project: each adds a write for every imported study */
     EVD_RANKING_STARTED = 64,
-    EVD_RANKING_BEST = 192
+    EVD_RANKING_BEST = 192,
+    EVD_RANKING_PASSES = 10 /* a study that stays open during so many other draws counts as skipped */
 };
 
 enum evd_label { EVD_UNLABELLED, EVD_LABEL_EXCLUDED, EVD_LABEL_INCLUDED };
@@ -27,6 +28,8 @@ struct evd_ranking_row {
     evd_stamp drawn_at; /* 0: unlabelled, hand-picked, adopted, or voted on in random order */
     evd_stamp left_at;  /* when it stopped being unscreened, other than by a draw that counts; else 0 */
     int64_t added_at, random_key;
+    int64_t entered_at;   /* when an unscreened record came from an earlier stage, or came back; else 0 */
+    int64_t held_since;   /* when the oldest claim on an unscreened record began; else 0 */
     enum evd_label label; /* the settled outcome; until then, included if any vote includes it */
     float score;          /* set by the model */
     uint16_t reviewers;   /* who worked on it */
@@ -37,7 +40,7 @@ struct evd_ranking_row {
 
 /**
  * study: NULL gives the row of a study that counts nowhere. `left_at` is an upper bound, which evd_ranking_rows_read
- * makes exact. The rules may be those of an earlier time.
+ * makes exact; that also sets `entered_at`. The rules may be those of an earlier time.
  */
 struct evd_ranking_row evd_ranking_row_of(const struct evd_stage_rules *rules, const struct evd_study *study,
                                           struct evd_arena *arena);
@@ -58,8 +61,8 @@ uint64_t evd_ranking_row_checksum(const struct evd_ranking_row *row);
 /* Builds a tally from rows in any order. */
 struct evd_ranking_counter {
     struct evd_ranking_tally tally;
-    struct evd_buffer events;
-    int64_t arrived_at; /* of the newest unscreened record */
+    struct evd_buffer events, holds;
+    int64_t arrived_at, entered_at; /* the latest of the unscreened records */
 };
 
 /* An element of a tally's `departures`. */

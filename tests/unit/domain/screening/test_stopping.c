@@ -61,6 +61,18 @@ START_TEST(skipped_and_undecided_studies_bar_the_statement) {
 }
 END_TEST
 
+START_TEST(a_study_that_is_held_while_others_are_drawn_counts_as_skipped) {
+    begin();
+    draw(0, 10, EVD_LABEL_INCLUDED);
+    draw(10, 380, EVD_LABEL_EXCLUDED);
+    rows[399].held_since = evd_stamp_ms(tick());
+    draw(380, 389, EVD_LABEL_EXCLUDED);
+    ck_assert(test_now().can_stop);
+    draw(389, 390, EVD_LABEL_EXCLUDED);
+    ck_assert(!test_now().can_stop);
+}
+END_TEST
+
 START_TEST(the_inclusions_of_an_earlier_search_do_not_count_for_an_update) {
     begin();
     draw(0, 390, EVD_LABEL_INCLUDED);
@@ -169,5 +181,6 @@ END_TEST
 
 EVD_TEST_MAIN("domain: stopping", a_tail_is_a_sample_of_the_records_that_were_there_when_it_began,
               skipped_and_undecided_studies_bar_the_statement,
+              a_study_that_is_held_while_others_are_drawn_counts_as_skipped,
               the_inclusions_of_an_earlier_search_do_not_count_for_an_update,
               the_statement_is_false_in_at_most_one_replay_in_twenty)
