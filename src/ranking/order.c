@@ -17,6 +17,7 @@ struct evd_order {
     struct evd_ranking_row *rows;
     size_t count;
     struct evd_model *model; /* NULL: dropped */
+    bool is_fitted;          /* on the present labels and texts; a claim or a skip changes neither */
 };
 
 struct evd_order *evd_order_new(void) {
@@ -53,16 +54,20 @@ static struct place *place_of(struct evd_order *order, evd_uuid study) {
 void evd_order_put(struct evd_order *order, const struct evd_ranking_row *row, const struct evd_study *study) {
     evd_arena_reset(&order->scratch);
     struct place *place = place_of(order, study->base.id);
+    const struct evd_ranking_row *old = &order->rows[place->row];
+    order->is_fitted &= old->is_record == row->is_record && old->label == row->label && old->drawn_at == row->drawn_at;
     order->rows[place->row] = *row;
     if (order->model == NULL || !order->rows[place->row].is_record) return;
     evd_uuid digest = evd_uuid_derive("text", (const struct evd_text[]){study->title, study->abstract}, 2);
     if (evd_uuid_equal(digest, place->text_digest)) return;
     place->text_digest = digest;
+    order->is_fitted = false;
     if (!evd_model_put(order->model, place->row, evd_ranking_terms(study->title, study->abstract, &order->scratch)))
         evd_order_drop_model(order);
 }
 
 void evd_order_clear(struct evd_order *order) {
+    order->is_fitted = false;
     for (size_t i = 0; i < order->count; i++)
         order->rows[i] = (struct evd_ranking_row){.study = order->rows[i].study};
 }
@@ -113,10 +118,11 @@ struct evd_order_result evd_order_rank(struct evd_order *order, const struct evd
         bool has_both = result.tally->included > 0 && result.tally->included < result.tally->labels;
         result.state = has_both ? EVD_RANKING_TRAINED : EVD_RANKING_SIMILARITY;
         result.trained_on = has_both ? result.tally->labels : 0;
-        if (has_both)
-            evd_model_fit_labels(order->model, order->rows, order->count);
-        else
+        if (!has_both)
             evd_model_fit_query(order->model, evd_ranking_terms(project_name, criteria, arena));
+        else if (!order->is_fitted)
+            evd_model_fit_labels(order->model, order->rows, order->count);
+        order->is_fitted = has_both;
         for (size_t i = 0; i < order->count; i++)
             if (evd_ranking_row_is_new(&order->rows[i])) order->rows[i].score = evd_model_score(order->model, i);
     }
