@@ -115,6 +115,13 @@ bool step_retract_gold(struct chain *chain, struct target at) {
     return true;
 }
 
+/* Only of a member who has left, and who so cannot be the administrator who reconciles. */
+bool step_withdraw_work(struct chain *chain, struct target at) {
+    chain->ids.investigator = person(at.who);
+    return chain->has_left[at.who] &&
+           chain_try(chain, &evd_command_withdraw_member_work, ADMIN, json_of("{'reason':'Second account'}"));
+}
+
 bool step_raise_query(struct chain *chain, struct target at) {
     if (!evd_uuid_is_nil(chain->queries[at.study]) || !chain_try(chain, &evd_command_get_gold, at.who, NULL))
         return false;
