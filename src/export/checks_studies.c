@@ -3,6 +3,7 @@
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/screening_history.h"
@@ -35,26 +36,49 @@ static struct evd_text name_of(struct evd_call *call, struct study_page *page, e
     return *name;
 }
 
-static void check_voters(struct evd_call *call, struct study_page *page, const struct evd_stage_rules *rules,
-                         const struct evd_study *study) {
-    const struct evd_profile_summary *entry = evd_screening_find(study, rules->profile->base.id);
-    for (size_t i = 1; i < entry->votes.count; i++)
-        for (size_t k = 0; k < i; k++) {
-            const struct evd_vote *one = &entry->votes.items[i], *other = &entry->votes.items[k];
-            if (!evd_vote_counts(one, rules->profile) || !evd_vote_counts(other, rules->profile)) continue;
+static void check_names(struct evd_call *call, struct study_page *page, evd_uuid study, struct evd_uuids people,
+                        const char *work) {
+    for (size_t i = 0; i < people.count; i++)
+        for (size_t k = 0; k < people.count; k++) {
             /* In a fixed order, so that two spellings of the name give one finding. */
-            bool is_ordered = evd_uuid_compare(one->reviewer, other->reviewer) < 0;
-            const evd_uuid pair[] = {(is_ordered ? one : other)->reviewer, (is_ordered ? other : one)->reviewer};
+            const evd_uuid pair[] = {people.items[i], people.items[k]};
+            if (evd_uuid_compare(pair[0], pair[1]) >= 0) continue;
             struct evd_text name = name_of(call, page, pair[0]);
             if (name.size_bytes == 0 || !evd_text_equal_ignoring_case(name, name_of(call, page, pair[1]))) continue;
             struct evd_checklist_case observed = {
                 .kind = EVD_CHECKLIST_SAME_NAME,
-                .study = study->base.id,
-                .detail = evd_text_print(evd_call_arena(call), "Two members named “" EVD_TEXT_FMT "” both voted.",
-                                         EVD_TEXT_ARG(name))};
+                .study = study,
+                .detail = evd_text_print(evd_call_arena(call), "Two members named “" EVD_TEXT_FMT "” both %s.",
+                                         EVD_TEXT_ARG(name), work)};
             evd_checklist_add_fact(&observed.facts, (struct evd_text){(const char *)pair, sizeof pair});
             evd_checks_note(page->checks, observed);
         }
+}
+
+static void check_voters(struct evd_call *call, struct study_page *page, const struct evd_stage_rules *rules,
+                         const struct evd_study *study, bool is_adjudicated) {
+    const struct evd_profile_summary *entry = evd_screening_find(study, rules->profile->base.id);
+    struct evd_uuids people = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, entry->votes.count + 1), 0};
+    for (size_t i = 0; i < entry->votes.count; i++)
+        if (evd_vote_counts(&entry->votes.items[i], rules->profile))
+            people.items[people.count++] = entry->votes.items[i].reviewer;
+    if (is_adjudicated && !evd_uuids_contain(people, entry->adjudication->reviewer))
+        people.items[people.count++] = entry->adjudication->reviewer;
+    check_names(call, page, study->base.id, people, "voted");
+}
+
+/* For administrators only: a reconciler must not learn who the candidates are. */
+static void check_extractors(struct evd_call *call, struct study_page *page, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    if (!evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) return;
+    for (size_t i = 0; i < summary->forms.count; i++) {
+        const struct evd_form_summary *entry = &summary->forms.items[i];
+        struct evd_uuids people = {0};
+        for (size_t at = 0; at < entry->members.count; at++)
+            if (entry->members.items[at].state.value == EVD_SESSION_COMPLETED)
+                EVD_LIST_PUT(evd_call_arena(call), people, NULL, &entry->members.items[at].reviewer);
+        check_names(call, page, study->base.id, people, "completed a form");
+    }
 }
 
 /* Does no further screening follow an inclusion by this profile? */
@@ -77,7 +101,8 @@ static bool check_votes(struct evd_call *call, struct study_page *page, const st
         entry->votes.count == 0 ? NULL : evd_screening_evaluate(entry, rules->profile, evd_call_arena(call));
     int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
     struct evd_checklist_case observed = {.stage = rules->settings->stage, .study = study->base.id};
-    if (outcome != NULL && evd_screening_is_visible(call->membership, outcome)) check_voters(call, page, rules, study);
+    if (outcome != NULL && evd_screening_is_visible(call->membership, outcome))
+        check_voters(call, page, rules, study, !evd_uuid_is_nil(outcome->adjudication));
     if (result == EVD_SCREENING_PENDING || result == EVD_SCREENING_CONFLICT) {
         /* The votes are no part of these facts: the id would give them away. */
         observed.kind = result == EVD_SCREENING_PENDING ? EVD_CHECKLIST_UNDECIDED : EVD_CHECKLIST_CONFLICT;
@@ -177,6 +202,7 @@ static void check_study(struct evd_call *call, struct study_page *page, const st
                             .kind = EVD_CHECKLIST_UNDECIDED,
                             .study = study->base.id,
                             .detail = EVD_TEXT("No screening stage has them, or their full text is still sought.")});
+    check_extractors(call, page, candidate->study);
     if (page->has_flow) compare_with_forms(call, page, candidate, is_included);
     if (is_included || candidate->is_included) check_retraction(call, page->checks, candidate->study);
 }

@@ -84,6 +84,18 @@ test('screening is checked without showing a blinded caller any vote', async () 
   assert.ok((await open(review, blinded)).includes('sameName maybe split sure'));
 });
 
+test('two extractors of one name are a finding, for administrators only', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 2 }, [{ id: 'n', label: 'Participants', kind: 'integer' }]);
+  await review.addStudies([{ title: 'twice' }]);
+  for (const person of [await review.member('reviewer'), await review.member('reviewer')]) {
+    await body(person.ask('PUT', '/v1/me', { body: { name: 'Ada Roy' } }));
+    await body(person.post(`${review.session(review.studies[0])}/complete`, review.body({ n: 40 })));
+  }
+  assert.deepEqual((await ofKind(review, 'sameName')).map(({ detail }) => detail), ['Two members named “Ada Roy” both completed a form.']);
+  assert.ok(!(await open(review, await review.member('reconciler'))).includes('sameName twice'));
+});
+
 test('numbers are compared with their quotes, and left-out results are findings, over several pages', async () => {
   const review = await Review.create(daemon), ada = await review.member('reviewer');
   await review.addForm({ target: 1 }, questions);

@@ -74,8 +74,7 @@ static bool take_word(const char **at, const char *word) {
     return true;
 }
 
-/* Moves past a number in words. -1 if there is none. */
-static int take_words(const char **at) {
+static int take_below_hundred(const char **at) {
     static const char *const small[] = {
         "zero", "one",    "two",    "three",    "four",     "five",    "six",     "seven",     "eight",    "nine",
         "ten",  "eleven", "twelve", "thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen"};
@@ -91,6 +90,20 @@ static int take_words(const char **at) {
         return 10 * i;
     }
     return -1;
+}
+
+/* Moves past a number below 1,000 in words. -1 if there is none. */
+static int take_words(const char **at) {
+    int first = take_below_hundred(at);
+    const char *rest = *at + strspn(*at, "- ");
+    if (first < 1 || !take_word(&rest, "hundred")) return first;
+    *at = rest;
+    rest += strspn(rest, "- ");
+    if (take_word(&rest, "and")) rest += strspn(rest, "- ");
+    int second = take_below_hundred(&rest);
+    if (second < 1) return 100 * first;
+    *at = rest;
+    return 100 * first + second;
 }
 
 bool evd_text_has_number(struct evd_text text, struct evd_text number, struct evd_arena *arena) {
