@@ -135,6 +135,10 @@ tags:
     description: The PRISMA 2020 flow, and agreement between reviewers.
   - name: Screening
     description: Profiles, votes, collective outcomes and adjudication.
+  - name: Server
+    description: |-
+      For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people, and
+      unless `sign-in-url` is set.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/api/studies.md.
 paths:
@@ -2870,6 +2874,806 @@ paths:
       x-command: ConfirmSignInAddress
       x-capability: nothing
       x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/server:
+    get:
+      operationId: getServer
+      tags:
+        - Server
+      summary: Read disk use and the time of the last backup
+      description: Both are known only for the embedded store.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ServerView"
+              example:
+                embeddedStore: true
+                diskBytes: 42949672960
+                freeBytes: 32212254720
+                lastBackupAt: 2026-03-01T03:00:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetServer
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/server/people:
+    get:
+      operationId: listPeople
+      tags:
+        - Server
+      summary: List built-in accounts
+      description: In order of id.
+      parameters:
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonPage"
+              example:
+                items:
+                  - id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    name: Ada Lovelace
+                    canCreateProjects: true
+                    serverAdministrator: true
+                    sessions: 0
+                    tokens: 0
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListPeople
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/server/people/{investigator}/recovery-links:
+    post:
+      operationId: createRecoveryLink
+      tags:
+        - Server
+      summary: Make a sign-in link for another person
+      description: It works once, within 24 hours. It revokes the previous one and the person's tokens, and the person sees
+        who made it.
+      parameters:
+        - $ref: "#/components/parameters/Investigator"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkReceipt"
+              example:
+                url: https://reviews.example.org/app/#/sign-in/9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6
+                expiresAt: 2026-03-02T09:31:00.000Z
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateRecoveryLink
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/server/people/{investigator}/sessions:
+    delete:
+      operationId: signOutPerson
+      tags:
+        - Server
+      summary: Sign a person out everywhere
+      description: Ends their sessions, and revokes their links and personal tokens.
+      parameters:
+        - $ref: "#/components/parameters/Investigator"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonView"
+              example:
+                id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+                canCreateProjects: true
+                serverAdministrator: true
+                sessions: 0
+                tokens: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SignOutPerson
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/server/people/{investigator}/creator:
+    post:
+      operationId: setCreator
+      tags:
+        - Server
+      summary: Grant or revoke the right to create projects
+      description: |-
+        It applies from the browser's next token, within five minutes.
+
+        The body has at most 4 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Investigator"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RightRequest"
+            example:
+              granted: true
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonView"
+              example:
+                id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+                canCreateProjects: true
+                serverAdministrator: true
+                sessions: 0
+                tokens: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetCreator
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/operator/people/{investigator}/administrator:
+    post:
+      operationId: setServerAdministrator
+      tags:
+        - Server
+      summary: Name or remove a server administrator
+      description: |-
+        Only over the control socket.
+
+        The body has at most 4 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Investigator"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RightRequest"
+            example:
+              granted: true
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonView"
+              example:
+                id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+                canCreateProjects: true
+                serverAdministrator: true
+                sessions: 0
+                tokens: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetServerAdministrator
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/access:
+    get:
+      operationId: getAccess
+      tags:
+        - Sign-in
+      summary: Read your personal tokens and your last recovery link
+      description: Expired tokens are left out.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessView"
+              example:
+                serverAdministrator: false
+                tokens: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetAccess
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/me/tokens:
+    post:
+      operationId: createPersonalToken
+      tags:
+        - Sign-in
+      summary: Create a token for scripts
+      description: |-
+        Needs a live session. The token has your current roles in one project. You can have 20, with different names.
+
+        The body has at most 4 KiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PersonalTokenRequest"
+            example:
+              name: R on my laptop
+              projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+              readOnly: true
+              expiresInDays: 90
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonalTokenReceipt"
+              example:
+                id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+                token: evd_EXAMPLE
+                expiresAt: 2026-05-30T09:31:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreatePersonalToken
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/tokens/{token}:
+    delete:
+      operationId: revokePersonalToken
+      tags:
+        - Sign-in
+      summary: Revoke a personal token
+      description: Needs a live session. The token stops working at once.
+      parameters:
+        - $ref: "#/components/parameters/Token"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessView"
+              example:
+                serverAdministrator: false
+                tokens: []
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RevokePersonalToken
+      x-capability: nothing
       x-outcomes:
         - RetryableConflict
         - Locked
@@ -32815,6 +33619,35 @@ components:
           type: string
           format: date-time
           description: When it was accepted.
+    AccessView:
+      type: object
+      description: Ways into the caller's account besides their browsers.
+      required:
+        - serverAdministrator
+        - tokens
+      properties:
+        serverAdministrator:
+          type: boolean
+          description: Whether the caller may use the server page.
+        tokens:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/PersonalTokenView"
+          description: Oldest first.
+        recoveryLinkAt:
+          type: string
+          format: date-time
+          description: When somebody else last made a sign-in link for the caller.
+        recoveryLinkBy:
+          type: string
+          format: uuid
+          description: Who made it. Absent for the operator.
+        recoveryLinkByName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Their name.
     AccountView:
       type: object
       description: The caller's sessions and sign-in address.
@@ -42626,6 +43459,154 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: PathTooLong
           retryable: false
+    PersonPage:
+      type: object
+      description: A page of accounts.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/PersonView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    PersonView:
+      type: object
+      description: A built-in account.
+      required:
+        - id
+        - name
+        - canCreateProjects
+        - serverAdministrator
+        - sessions
+        - tokens
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        name:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The display name.
+        canCreateProjects:
+          type: boolean
+          description: Whether the person may create projects.
+        serverAdministrator:
+          type: boolean
+          description: Whether the person may use the server page.
+        sessions:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 32
+          description: The number of signed-in browsers.
+        tokens:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 20
+          description: The number of personal tokens.
+        usedAt:
+          type: string
+          format: date-time
+          description: The last use of one of these sessions, to within a day.
+    PersonalTokenReceipt:
+      type: object
+      description: A new personal token, which cannot be shown again.
+      required:
+        - id
+        - token
+        - expiresAt
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        token:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The bearer token.
+        expiresAt:
+          type: string
+          format: date-time
+          description: When it stops working.
+    PersonalTokenRequest:
+      type: object
+      description: A new personal token.
+      required:
+        - name
+        - projectId
+        - readOnly
+        - expiresInDays
+      properties:
+        name:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: The display name.
+        projectId:
+          type: string
+          format: uuid
+          description: The project.
+        readOnly:
+          type: boolean
+          description: Allow only GET and HEAD.
+        expiresInDays:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 365
+          description: Its lifetime.
+      additionalProperties: false
+    PersonalTokenView:
+      type: object
+      description: A personal token, without its secret.
+      required:
+        - id
+        - name
+        - projectId
+        - readOnly
+        - createdAt
+        - expiresAt
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        name:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: The display name.
+        projectId:
+          type: string
+          format: uuid
+          description: The project.
+        readOnly:
+          type: boolean
+          description: It allows only GET and HEAD.
+        createdAt:
+          type: string
+          format: date-time
+          description: When it was made.
+        expiresAt:
+          type: string
+          format: date-time
+          description: When it stops working.
     PoolEventKind:
       type: string
       description: What an administrator did to a pool.
@@ -45141,6 +46122,16 @@ components:
           $ref: "#/components/schemas/PublicationPolicy"
           description: "How work on earlier versions counts. Default: it keeps counting."
       additionalProperties: false
+    RightRequest:
+      type: object
+      description: A change to a person's right.
+      required:
+        - granted
+      properties:
+        granted:
+          type: boolean
+          description: False revokes it.
+      additionalProperties: false
     Role:
       type: string
       description: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work,
@@ -45566,6 +46557,30 @@ components:
         indexing:
           type: boolean
           description: The word index is catching up, so some matches may be missing.
+    ServerView:
+      type: object
+      description: The server's disk and backups.
+      required:
+        - embeddedStore
+        - freeBytes
+      properties:
+        embeddedStore:
+          type: boolean
+          description: False on MongoDB.
+        diskBytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The size of the data directory's file system. Absent if unknown.
+        freeBytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How much of `diskBytes` is free.
+        lastBackupAt:
+          type: string
+          format: date-time
+          description: When the last successful backup ended. Absent if none is recorded.
     SessionChangesView:
       type: object
       description: What one version changed.
@@ -49024,6 +50039,14 @@ components:
       in: path
       required: true
       description: The study's id.
+      schema:
+        type: string
+        format: uuid
+    Token:
+      name: token
+      in: path
+      required: true
+      description: The personal token's id.
       schema:
         type: string
         format: uuid

@@ -4,9 +4,11 @@
  */
 #include "edge_private.h"
 
+#include "evidenced/auth/personal_token.h"
 #include "evidenced/auth/token_profile.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
+#include "evidenced/domain/people/account.h"
 #include "evidenced/runtime/runtime.h"
 
 /* Tokens that turn out to be wrong are what a stranger can make this daemon work with: each costs a signature. */
@@ -77,6 +79,15 @@ static struct evd_edge_reply *too_busy(struct evd_edge_request *request, struct 
     return evd_edge_problem(request, &outcome, 0);
 }
 
+static struct evd_edge_reply *reject(struct evd_edge_request *request, enum evd_token_refusal refusal) {
+    if (refusal == EVD_TOKEN_NO_MEMORY) return evd_edge_problem_of(request, EVD_OUT_OF_MEMORY);
+    (void)evd_edge_peer_may_try(request, true);
+    request->is_known = false;
+    request->token_refusal = refusal;
+    evd_figures_token_rejected(request->edge->options.figures, refusal);
+    return evd_edge_unauthenticated(request, evd_token_refusal_text(refusal));
+}
+
 static struct evd_edge_reply *verify(struct evd_edge_request *request, bool on_worker,
                                      struct evd_identity *ret_identity) {
     struct evd_edge *edge = request->edge;
@@ -90,17 +101,26 @@ static struct evd_edge_reply *verify(struct evd_edge_request *request, bool on_w
             return too_busy(request, EVD_TEXT("The token keys are being refreshed; please try again shortly."));
         if (evd_keyring_verify(evd_edge_keyring(request), request->token, now_ms, ret_identity, &refusal)) return NULL;
     }
-    if (refusal == EVD_TOKEN_NO_MEMORY) return evd_edge_problem_of(request, EVD_OUT_OF_MEMORY);
-    (void)evd_edge_peer_may_try(request, true);
-    request->token_refusal = refusal;
-    evd_figures_token_rejected(edge->options.figures, refusal);
-    return evd_edge_unauthenticated(request, evd_token_refusal_text(refusal));
+    return reject(request, refusal);
+}
+
+/* Only that this server issued it. The runtime checks the stored hash, the expiry and the scope. */
+static struct evd_edge_reply *verify_personal(struct evd_edge_request *request) {
+    const struct evd_edge_sign_in *sign_in = atomic_load(&request->edge->sign_in);
+    if (sign_in == NULL) return reject(request, EVD_TOKEN_KEY_UNKNOWN);
+    struct evd_text secret;
+    enum evd_token_refusal refusal = evd_personal_token_verify(sign_in->key, request->token, &secret);
+    if (refusal != EVD_TOKEN_NOT_REFUSED) return reject(request, refusal);
+    request->call.caller = evd_secret_investigator(secret);
+    request->call.personal_token = evd_secret_digest(request->token, EVD_TEXT(""));
+    return NULL;
 }
 
 struct evd_edge_reply *evd_edge_refuse_token(struct evd_edge_request *request) {
     const struct evd_edge *edge = request->edge;
     struct evd_identity identity;
     if (request->token.size_bytes == 0) return NULL; /* the operator */
+    if (evd_token_is_personal(request->token)) return verify_personal(request);
     int64_t now_ms = evd_clock_wall_ms(edge->options.clock);
     if (evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity)) return NULL;
     return verify(request, false, &identity);
@@ -116,6 +136,7 @@ static struct evd_edge_reply *authenticate(struct evd_edge_request *request) {
         call->is_operator = call->may_create_projects = true;
         return NULL;
     }
+    if (evd_token_is_personal(request->token)) return verify_personal(request);
     int64_t now_ms = evd_clock_wall_ms(edge->options.clock);
     if (!evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity)) {
         request->is_known = false;
@@ -137,8 +158,11 @@ static struct evd_edge_reply *admit(struct evd_edge_request *request) {
     (void)pthread_rwlock_rdlock(&edge->lock);
     struct evd_limits limits = edge->subject;
     (void)pthread_rwlock_unlock(&edge->lock);
-    switch (evd_limiter_enter(edge->subjects, &limits, request->call.caller,
-                              evd_clock_monotonic_us(edge->options.clock), &request->held)) {
+    /* A script, or somebody with a revoked token, must not use up the limit of the owner's browser. */
+    evd_uuid subject =
+        evd_uuid_is_nil(request->call.personal_token) ? request->call.caller : request->call.personal_token;
+    switch (evd_limiter_enter(edge->subjects, &limits, subject, evd_clock_monotonic_us(edge->options.clock),
+                              &request->held)) {
     case EVD_ADMITTED: return NULL;
     case EVD_TOO_MANY_IN_FLIGHT:
         return too_busy(request, EVD_TEXT("You have too many concurrent requests; please try again shortly."));
@@ -164,8 +188,9 @@ static void prepare(void *self) {
     if (request->call.command->scope == EVD_WRITES_LOCKS) evd_edge_leave(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take(request);
     if (preparing->refusal != NULL) return;
+    if (command->uses_sign_in) request->call.sign_in.host = evd_edge_host(request);
     if (request->call.command->endless) preparing->refusal = evd_edge_admit_endless(request);
-    if (request->call.command->uses_profile) {
+    if (request->call.command->uses_profile && !evd_token_is_personal(request->token)) {
         request->call.sends_mail = request->edge->options.sends_mail;
         struct evd_token_profile profile = evd_token_profile(request->token, request->call.arena);
         request->call.email = profile.email;
@@ -176,14 +201,19 @@ static void prepare(void *self) {
 static void on_done(struct evd_call *call) {
     struct evd_edge_request *request = call->owner;
     request->outcome = call->outcome.code;
+    if (call->outcome.code == EVD_OK)
+        request->person = call->sign_in.new_cookie.size_bytes > 0 ? evd_secret_investigator(call->sign_in.new_cookie)
+                                                                  : call->sign_in.link_for;
     if (call->precheck_bytes > 0)
         evd_edge_precheck_done(request);
     else if (call->command->streamed)
         evd_edge_stream_run_done(request);
     else if (call->command->commit == EVD_COMMIT_OPERATION && call->outcome.code == EVD_OK)
         evd_edge_operation_done(request);
+    else if (call->command->uses_sign_in && evd_uuid_is_nil(call->personal_token))
+        evd_edge_leave_with(request, evd_edge_sign_in_reply);
     else
-        evd_edge_leave_with(request, call->command->uses_sign_in ? evd_edge_sign_in_reply : evd_edge_call_reply);
+        evd_edge_leave_with(request, evd_edge_call_reply);
 }
 
 static void run(struct evd_task *task) {

@@ -7,7 +7,7 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/log.h"
 
-enum { FIELDS = 16 };
+enum { FIELDS = 19 };
 
 static const char *method_name(enum evd_http_method method) {
     switch (method) {
@@ -38,6 +38,9 @@ static size_t call_fields(const struct evd_edge_request *request, struct evd_log
     size_t count = 0;
     if (call->command != NULL) fields[count++] = EVD_LOG_FIELD_TEXT("command", evd_text_from(call->command->name));
     if (request->is_known) fields[count++] = EVD_LOG_FIELD_UUID("caller", call->caller);
+    evd_uuid person = evd_uuid_is_nil(request->person) ? call->ids.investigator : request->person;
+    if (!evd_uuid_is_nil(person)) fields[count++] = EVD_LOG_FIELD_UUID("person", person);
+    if (!evd_uuid_is_nil(call->personal_token)) fields[count++] = EVD_LOG_FIELD_UUID("token_id", call->personal_token);
     if (request->token_refusal != EVD_TOKEN_NOT_REFUSED)
         fields[count++] = EVD_LOG_FIELD_TEXT("reason", evd_text_from(evd_token_refusal_text(request->token_refusal)));
     if (!evd_uuid_is_nil(call->ids.project)) fields[count++] = EVD_LOG_FIELD_UUID("project", call->ids.project);

@@ -150,6 +150,8 @@ static void make_backup(struct backup *backup) {
     struct evd_store_result made = evd_store_backup(atomic_load(&edge->store), backup->asked->directory.bytes);
     backup->duration_ms = evd_clock_monotonic_ms(edge->options.clock) - begun_ms;
     backup->request->outcome = outcome_of(made.status);
+    if (made.status == EVD_STORE_OK && !evd_edge_record_backup(edge))
+        log_backup(backup, EVD_LOG_WARN, "backup-time-not-recorded", "ok");
     log_backup(backup, made.status == EVD_STORE_OK ? EVD_LOG_INFO : EVD_LOG_ERROR, "backup-ended",
                evd_store_status_name(made.status));
 }

@@ -9,6 +9,7 @@
 #include "evidenced/api/edge.h"
 #include "evidenced/api/router.h"
 #include "evidenced/base/end_mark.h"
+#include "evidenced/effects/host.h"
 #include "evidenced/effects/ticket.h"
 #include "evidenced/runtime/operations.h"
 #include "networks.h"
@@ -59,6 +60,7 @@ struct evd_edge_request {
     bool is_backup;    /* and no call */
     struct evd_text token;
     enum evd_token_refusal token_refusal;
+    evd_uuid person; /* for the log: who signed in, or whose link was made */
     struct evd_ticket_check ticket;
     struct evd_call *ticket_call; /* NULL unless a ticket replaces the token */
 
@@ -250,6 +252,12 @@ void evd_edge_take_download(struct evd_edge_request *request);
 struct evd_edge_reply *evd_edge_download_reply(struct evd_edge_request *request);
 
 /* edge_events.c */
+
+/** The daemon's services for a command that `uses_sign_in`, in the request's arena. */
+const struct evd_host *evd_edge_host(struct evd_edge_request *request);
+
+/** Records that a backup has just succeeded. False if that could not be written. */
+bool evd_edge_record_backup(const struct evd_edge *edge);
 
 /** True if an event stream is requested with a ticket. */
 bool evd_edge_take_ticket(struct evd_edge_request *request);

@@ -136,6 +136,7 @@ static void run_look(struct evd_task *task) {
                               .arena = &request->exchange->arena,
                               .ids = look->ids,
                               .caller = request->call.caller,
+                              .personal_token = request->call.personal_token,
                               .is_operator = request->call.is_operator,
                               .page = {.limit = EVD_LIMIT_PAGE_DEFAULT},
                               .deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + edge->options.deadline_ms,

@@ -11,6 +11,7 @@
 #include <openssl/crypto.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
+#include <openssl/hmac.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -76,6 +77,18 @@ struct evd_mint_key *evd_mint_key_from_seed(struct evd_text seed) {
 
 bool evd_mint_key_is_named_by(const struct evd_mint_key *key, struct evd_text token) {
     return evd_text_starts_with(token, evd_text_from(key->header));
+}
+
+bool evd_mint_key_mac(const struct evd_mint_key *key, struct evd_text text, char ret_mac[EVD_MINT_MAC_TEXT_BYTES + 1]) {
+    uint8_t half[HALF_BYTES], mac[EVP_MAX_MD_SIZE];
+    size_t size_bytes = sizeof half;
+    bool done =
+        EVP_PKEY_get_raw_private_key(key->pair, half, &size_bytes) == 1 &&
+        HMAC(EVP_sha256(), half, HALF_BYTES, (const uint8_t *)text.bytes, text.size_bytes, mac, NULL) != NULL &&
+        OPENSSL_buf2hexstr_ex(ret_mac, EVD_MINT_MAC_TEXT_BYTES + 1, NULL, mac, EVD_MINT_MAC_TEXT_BYTES / 2, '\0') == 1;
+    OPENSSL_cleanse(half, sizeof half);
+    if (!done) ERR_clear_error();
+    return done;
 }
 
 void evd_mint_key_close(struct evd_mint_key *key) {

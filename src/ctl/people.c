@@ -53,6 +53,80 @@ const struct evd_ctl_verb evd_ctl_verb_sign_in_link = {
     .run = sign_in_link,
 };
 
+static enum evd_ctl_exit list_people(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {{"INVESTIGATOR", "id"},
+                                                    {"CREATOR", "canCreateProjects"},
+                                                    {"ADMINISTRATOR", "serverAdministrator"},
+                                                    {"SESSIONS", "sessions"},
+                                                    {"TOKENS", "tokens"},
+                                                    {"NAME", "name"}};
+    return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_PEOPLE, NULL, columns, sizeof columns / sizeof *columns);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_list = {
+    .name = "person list",
+    .operands = "",
+    .takes = EVD_CTL_READING,
+    .summary = "List the accounts of built-in sign-in.",
+    .run = list_people,
+};
+
+static enum evd_ctl_exit set_right(struct evd_ctl *ctl, bool granted) {
+    evd_uuid id;
+    bool is_creator = strcmp(ctl->operands[1], "creator") == 0;
+    if (!evd_uuid_parse(evd_text_from(ctl->operands[0]), &id))
+        return evd_ctl_misuse(ctl, "INVESTIGATOR must be an id from `evidencectl person list`");
+    if (!is_creator && strcmp(ctl->operands[1], "administrator") != 0)
+        return evd_ctl_misuse(ctl, "RIGHT must be creator or administrator");
+    const struct evd_ctl_call call =
+        evd_ctl_call_of(ctl, is_creator ? EVD_CTL_PATH_SET_CREATOR : EVD_CTL_PATH_SET_SERVER_ADMIN,
+                        evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
+    return evd_ctl_make(ctl, &call, json_pack("{s:b}", "granted", granted), NULL);
+}
+
+static enum evd_ctl_exit grant_right(struct evd_ctl *ctl) {
+    return set_right(ctl, true);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_grant = {
+    .name = "person grant",
+    .operands = "INVESTIGATOR RIGHT",
+    .least = 2,
+    .most = 2,
+    .takes = EVD_CTL_READING,
+    .summary = "Let a person create projects, or use the server page.",
+    .details =
+        "RIGHT is creator or administrator. A server administrator can make a sign-in link for any other account.",
+    .run = grant_right,
+};
+
+static enum evd_ctl_exit revoke_right(struct evd_ctl *ctl) {
+    return set_right(ctl, false);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_revoke = {
+    .name = "person revoke",
+    .operands = "INVESTIGATOR RIGHT",
+    .least = 2,
+    .most = 2,
+    .takes = EVD_CTL_READING,
+    .summary = "Revoke a person's right: creator or administrator.",
+    .run = revoke_right,
+};
+
+static enum evd_ctl_exit sign_out(struct evd_ctl *ctl) {
+    return evd_ctl_show(ctl, EVD_CTL_PATH_SIGN_OUT_PERSON, evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_sign_out = {
+    .name = "person sign-out",
+    ONE_ID("INVESTIGATOR"),
+    .takes = EVD_CTL_READING,
+    .summary = "End a person's sessions, and revoke their links and personal tokens.",
+    .details = "An open tab can go on working in its projects for up to five minutes.",
+    .run = sign_out,
+};
+
 static enum evd_ctl_exit erase(struct evd_ctl *ctl) {
     return evd_ctl_show(ctl, EVD_CTL_PATH_ERASE_PERSON, evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
 }

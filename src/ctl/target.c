@@ -100,7 +100,7 @@ static enum evd_ctl_exit read_token(struct evd_ctl *ctl, const char **ret_token)
     if (status != EVD_CTL_DONE) return status;
     text = evd_text_trim(text);
     if (!is_token(text))
-        return EVD_CTL_FAIL(ctl, "%s must contain a single token, as printed by `evidencectl token`.", path);
+        return EVD_CTL_FAIL(ctl, "%s must contain a single token, from the Account page or `evidencectl token`.", path);
     *ret_token = evd_text_copy(&ctl->arena, text).bytes;
     return EVD_CTL_DONE;
 }

@@ -70,6 +70,8 @@ static bool create_link(struct evd_daemon_sign_in *sign_in, struct evd_link_mail
     evd_daemon_call_init(&own, &evd_create_mail_link, evd_uuid_nil(), mail);
     own.call.sign_in.service = &sign_in->edge.service;
     enum evd_outcome_code code = evd_daemon_call_run(&own, sign_in->daemon->runtime);
+    const struct evd_log_field person = EVD_LOG_FIELD_UUID("person", own.call.sign_in.link_for);
+    if (code == EVD_OK) evd_log_event(sign_in->daemon->log, EVD_LOG_INFO, "mail-link-created", &person, 1);
     evd_daemon_call_done(&own);
     if (code != EVD_OK && code != EVD_NOT_FOUND && code != EVD_REFUSED)
         evd_daemon_link_mailed(sign_in->daemon, evd_outcome_entry_of(code)->detail, 0);

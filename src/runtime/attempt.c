@@ -71,6 +71,7 @@ void evd_attempt_want_admission(struct evd_call *call) {
         EVD_WANT(call, COMMAND_LEDGER, reads->ledger_id, &reads->ledger);
     }
     evd_restore_gate_want(call);
+    if (!evd_uuid_is_nil(call->personal_token)) EVD_WANT(call, ACCOUNT, call->caller, &reads->account);
     if (needs_no_membership(call->command)) return;
     if (acts_as_operator(call))
         EVD_WANT(call, PROJECT, call->ids.project, &reads->project);
@@ -91,6 +92,7 @@ static void replay(struct evd_call *call, const struct evd_command_ledger *ledge
 void evd_attempt_admit(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     reads->admitted = true;
+    evd_attempt_admit_personal_token(call);
     call->membership = reads->membership;
     bool belongs = needs_no_membership(call->command) ||
                    (acts_as_operator(call) ? reads->project != NULL : evd_authority_is_member(reads->membership));

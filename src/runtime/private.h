@@ -85,6 +85,7 @@ struct evd_reads {
     const struct evd_command_ledger *ledger;
     const struct evd_project *project;
     const struct evd_project_check *check;
+    const struct evd_account *account; /* of a caller with a personal token */
     evd_uuid ledger_id;
 };
 
@@ -114,6 +115,9 @@ void evd_long_read_check(struct evd_call *call);
 
 /** After the first fetch: who is no member, and what was done before, ends the attempt here. */
 void evd_attempt_admit(struct evd_call *call);
+
+/** Ends the attempt if the caller's personal token is no longer valid, or does not cover the call. */
+void evd_attempt_admit_personal_token(struct evd_call *call);
 
 /** End the attempt with this outcome. */
 _Noreturn void evd_attempt_settle(struct evd_call *call, struct evd_outcome outcome);

@@ -5,7 +5,10 @@
 #include "../support/scripted_store.h"
 
 #include "evidenced/commands/sign_in.h"
+#include "evidenced/domain/people/account.h"
+#include "evidenced/effects/host.h"
 #include "evidenced/effects/sign_in.h"
+#include "evidenced/records/keys.h"
 
 #define MINUTE_MS INT64_C(60000)
 #define DAY_MS    (1440 * MINUTE_MS)
@@ -13,7 +16,7 @@
 enum { TEXT_BYTES = 600 };
 
 struct browser {
-    evd_uuid id, session;
+    evd_uuid id, session, personal_token;
     char cookie[TEXT_BYTES];
     bool is_operator;
 };
@@ -31,6 +34,18 @@ static struct evd_text mint(void *self, const struct evd_token_grant *grant, str
 
 static const struct evd_sign_in_service service = {.origin = EVD_TEXT_INIT("https://reviews.test"), .mint = mint};
 
+static struct evd_host_status host_status(const void *self) {
+    (void)self;
+    return (struct evd_host_status){.is_embedded = true};
+}
+
+static struct evd_text issue_token(const void *self, struct evd_text secret, struct evd_arena *arena) {
+    (void)self;
+    return evd_text_copy(arena, secret);
+}
+
+static const struct evd_host host = {.status = host_status, .issue_token = issue_token};
+
 static struct asked *prepare(const struct browser *browser, const struct evd_command *command, const char *body) {
     struct asked *asked = asked_new(&house, command, ids, browser->id, evd_uuid_nil(), body);
     struct evd_call *call = asked_call(asked);
@@ -38,6 +53,8 @@ static struct asked *prepare(const struct browser *browser, const struct evd_com
         .service = &service, .cookie = evd_text_from(browser->cookie), .session = browser->session};
     call->is_operator = browser->is_operator;
     call->sends_mail = true;
+    call->sign_in.host = &host;
+    call->personal_token = browser->personal_token;
     return asked;
 }
 
@@ -147,6 +164,48 @@ START_TEST(a_session_ends_after_90_idle_days_or_a_year) {
 }
 END_TEST
 
+START_TEST(a_recovery_link_lasts_a_day_and_sign_out_ends_sessions) {
+    struct browser ada = begin();
+    ids.investigator = ada.id;
+    ck_assert_int_eq(run(&control, &evd_command_set_server_admin, 4, "{\"granted\":true}"), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_get_server, 3, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_list_people, 4, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_set_creator, 4, "{\"granted\":false}"), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_create_recovery_link, 4, NULL), EVD_OK);
+    expires_after(secret_of(text_of(&last, "url")), 1440);
+    ck_assert_int_eq(run(&ada, &evd_command_sign_out_person, 4, NULL), EVD_OK);
+    ck_assert_int_eq(fetch_token(&ada, false), EVD_UNAUTHENTICATED);
+    end();
+}
+END_TEST
+
+START_TEST(a_personal_token_expires_and_frees_its_name) {
+    struct browser ada = begin(), script = {.id = ada.id};
+    char project[EVD_UUID_TEXT_BYTES + 1], request[TEXT_BYTES];
+    house_furnish(&house, 1, 1);
+    struct evd_own_project own = {.base.id = evd_own_project_id(ada.id, house.project),
+                                  .investigator = ada.id,
+                                  .project = house.project,
+                                  .name = EVD_TEXT("Asthma")};
+    BEHIND_INSERT(&house, own_project, &own);
+    evd_uuid_format(house.project, project);
+    (void)snprintf(request, sizeof request,
+                   "{\"name\":\"R\",\"projectId\":\"%s\",\"readOnly\":true,\"expiresInDays\":2}", project);
+    ck_assert_int_eq(run(&ada, &evd_command_create_personal_token, 5, request), EVD_OK);
+    script.personal_token = evd_secret_digest(evd_text_from(text_of(&last, "token")), EVD_TEXT(""));
+    evd_test_clock_advance(&house.clock, 2 * DAY_MS - MINUTE_MS);
+    ck_assert_int_eq(run(&script, &evd_command_get_me, 2, NULL), EVD_OK);
+    evd_test_clock_advance(&house.clock, MINUTE_MS);
+    ck_assert_int_eq(run(&script, &evd_command_get_me, 0, NULL), EVD_UNAUTHENTICATED);
+    ck_assert_int_eq(run(&ada, &evd_command_get_access, 3, NULL), EVD_OK);
+    ck_assert_uint_eq(json_array_size(json_object_get(last.body, "tokens")), 0);
+    ck_assert_int_eq(run(&ada, &evd_command_create_personal_token, 5, request), EVD_OK);
+    ck_assert(evd_uuid_parse(evd_text_from(text_of(&last, "id")), &ids.token));
+    ck_assert_int_eq(run(&ada, &evd_command_revoke_personal_token, 4, NULL), EVD_OK);
+    end();
+}
+END_TEST
+
 START_TEST(the_21st_session_replaces_the_least_recently_used) {
     struct browser ada = begin(), idle = signed_in(link_by(&ada));
     evd_test_clock_advance(&house.clock, DAY_MS);
@@ -212,6 +271,7 @@ START_TEST(verify_finds_a_sign_in_address_that_leads_to_nobody) {
 END_TEST
 
 EVD_TEST_MAIN("commands: built-in sign-in", links_expire, a_session_ends_after_90_idle_days_or_a_year,
+              a_recovery_link_lasts_a_day_and_sign_out_ends_sessions, a_personal_token_expires_and_frees_its_name,
               the_21st_session_replaces_the_least_recently_used,
               revoking_does_not_lift_the_limit_on_confirmation_mail_but_time_does,
               an_invitation_signs_up_until_it_expires, verify_finds_a_sign_in_address_that_leads_to_nobody)

@@ -78,6 +78,9 @@ const rights: [Role[], string[]][] = [
     'getAccount', 'createDeviceLink', 'revokeSignInLinks', 'endBrowserSession', 'setSignInAddress', 'confirmSignInAddress', 'removeSignInAddress',
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // project roles do not matter: server.test.ts
+    'getServer', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
+  ]],
   [['admin'], ['createInvitation', 'listInvitations', 'revokeInvitation']],
   [['admin'], ['mergeStudy', 'splitStudy', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate', 'listRejectedDuplicates', 'reopenDuplicate']],
   [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],

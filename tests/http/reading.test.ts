@@ -195,6 +195,7 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
   await measured.admin.post(`${measured.path}/members`, { investigatorId: anna.id, roles: ['admin'] });
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
+    if (path.startsWith('/v1/server')) continue; // needs a server administrator: server.test.ts
     if (operation.operationId === 'getProjectDump') continue; // needs an archived project: dump.test.ts
     if (operation.operationId === 'getLock' && process.env['EVIDENCED_TEST_STORE'] === 'mongodb') continue; // needs a home map there
     const needsMeasures = /exports\/(effects|left-out|risk-of-bias|analysis)/.test(path);

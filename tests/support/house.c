@@ -252,8 +252,9 @@ static struct reply reply_of(const struct evd_call *call) {
                           .replayed = call->replayed,
                           .charged = call->attempts_charged,
                           .free = call->attempts_free};
-    ck_assert_msg(evd_command_may_return(call->command, reply.code), "%s may not answer %s", call->command->name,
-                  evd_outcome_entry_of(reply.code)->name);
+    bool is_dead_token = reply.code == EVD_UNAUTHENTICATED && !evd_uuid_is_nil(call->personal_token);
+    ck_assert_msg(is_dead_token || evd_command_may_return(call->command, reply.code), "%s may not answer %s",
+                  call->command->name, evd_outcome_entry_of(reply.code)->name);
     if (reply.code != EVD_OK) {
         reply.body = members_of(&call->outcome);
         return reply;

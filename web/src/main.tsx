@@ -8,9 +8,13 @@ import { AccountPage, loadMe } from './account';
 import { accessToken, baseUrl, plainClient, resumeSession } from './auth';
 import { ProjectShell } from './project';
 import { JoinPage, NewProjectPage, ProjectsPage } from './projects';
+import { RecoveryNote } from './server/recovery-note';
+import { ServerLink } from './server/server-link';
+import { ServerPage } from './server/server-page';
 import { ConfirmAddressPage } from './sign-in/confirm-address-page';
 import { LinkPage } from './sign-in/link-page';
 import { SignInPage } from './sign-in/sign-in-page';
+import { TokensCard } from './tokens/tokens-card';
 import { useLoad, useWindowEvent } from './ui/hooks';
 import { ErrorNote, Loaded } from './ui/layout';
 import { useFragmentPath, useFragmentSearch } from './ui/location';
@@ -44,6 +48,7 @@ function App() {
                 <img src="icon.svg" alt="" width={28} height={28} />
                 evidenced
               </a>
+              <ServerLink client={user.client} />
               <a href="#/account">{user.me.name ?? 'Account'}</a>
             </header>
             {crash ? (
@@ -61,7 +66,12 @@ function App() {
                   <main class="narrow" key={path}>
                     <Switch>
                       <Route path="/account">
+                        <RecoveryNote client={user.client} />
                         <AccountPage {...user} />
+                        <TokensCard client={user.client} />
+                      </Route>
+                      <Route path="/server">
+                        <ServerPage {...user} />
                       </Route>
                       <Route path="/confirm-address/:secret">
                         {({ secret }) => <ConfirmAddressPage client={user.client} secret={secret} />}
@@ -73,6 +83,7 @@ function App() {
                         {(link) => <JoinPage {...user} project={link.project} secret={link.secret} />}
                       </Route>
                       <Route>
+                        <RecoveryNote client={user.client} onlyRecent />
                         <ProjectsPage {...user} />
                       </Route>
                     </Switch>

@@ -1,5 +1,7 @@
 // One person's client: how it reaches the service, and what it shares between its parts.
 import { Account } from './account.js';
+import { PersonalTokens } from './personal-tokens.js';
+import { Server } from './server.js';
 import type { Patience } from './attempts.js';
 import { Claims } from './claims.js';
 import { Commands } from './commands.js';
@@ -38,6 +40,8 @@ export class Client {
   readonly notices: Notices;
   readonly people: People;
   readonly account: Account;
+  readonly personalTokens: PersonalTokens;
+  readonly server: Server;
   readonly claims: Claims;
   readonly votes: Votes;
   readonly reads: Reads;
@@ -62,6 +66,8 @@ export class Client {
     this.notices = new Notices(this.wire);
     this.people = new People(this.wire, this.commands);
     this.account = new Account(this.wire);
+    this.personalTokens = new PersonalTokens(this.wire);
+    this.server = new Server(this.wire);
     this.claims = new Claims({ wire: this.wire, commands: this.commands, pageId: async () => (await this.tab).id });
     this.votes = new Votes({ wire: this.wire, store: within(this.#local, `${options.person} vote:`), uuid: options.uuid ?? randomUuid });
     this.reads = new Reads(this.wire);

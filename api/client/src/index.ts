@@ -21,6 +21,8 @@ export { Events, type Hint, type WatchOptions } from './events.js';
 export { Notices } from './notices.js';
 export { People } from './people.js';
 export { Account } from './account.js';
+export { PersonalTokens } from './personal-tokens.js';
+export { Server } from './server.js';
 export { SignIn, SignInRefused } from './sign-in.js';
 export { IncompleteDownload, wholeBlob } from './downloads.js';
 export { Exports, type Exported, type ExportResult } from './exports.js';

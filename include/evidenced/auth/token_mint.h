@@ -52,6 +52,11 @@ struct evd_jwks *evd_mint_key_jwks(const struct evd_mint_key *key);
 /** Does the token have the header that this key writes? Verifies nothing. */
 bool evd_mint_key_is_named_by(const struct evd_mint_key *key, struct evd_text token);
 
+enum { EVD_MINT_MAC_TEXT_BYTES = 32 };
+
+/** The first 128 bits of the text's HMAC-SHA-256 under the private half, in hexadecimal. False without memory. */
+bool evd_mint_key_mac(const struct evd_mint_key *key, struct evd_text text, char ret_mac[EVD_MINT_MAC_TEXT_BYTES + 1]);
+
 /** The key's `kid`, NUL-terminated. Lives as long as the key. */
 const char *evd_mint_key_id(const struct evd_mint_key *key);
 

@@ -13,6 +13,7 @@
 #include "evidenced/runtime/command.h"
 #include "evidenced/runtime/task.h"
 
+struct evd_host;
 struct evd_link_mail;
 struct evd_sign_in_service;
 struct evd_runtime;
@@ -24,7 +25,7 @@ struct evd_writes;
 /* clang-format off */
 #define EVD_PATH_IDS(X) \
     X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change) \
-    X(concern) X(invitation) X(pair) X(file)
+    X(concern) X(invitation) X(pair) X(file) X(token)
 /* clang-format on */
 
 struct evd_ids {
@@ -125,6 +126,8 @@ struct evd_call_effects {
 /* Built-in sign-in, for a command that `uses_sign_in`. */
 struct evd_call_sign_in {
     const struct evd_sign_in_service *service;
+    const struct evd_host *host;
+    evd_uuid link_for;          /* set by derive, for the log: whose link it made */
     struct evd_text cookie;     /* of an anonymous command; empty: none */
     evd_uuid session;           /* the one that the token was issued to; nil: none */
     struct evd_text new_cookie; /* set by derive; sent if the call succeeds */
@@ -138,6 +141,7 @@ struct evd_call {
     struct evd_ids ids;
     evd_uuid caller, command_id;
     int64_t token_expires_ms; /* wall clock; 0: no token */
+    evd_uuid personal_token;  /* its digest, which every attempt checks; nil: another kind of caller */
     bool may_create_projects;
     bool is_operator;      /* the control socket's; see struct evd_command */
     bool is_background;    /* a job or a hidden operation: passes no crash points */

@@ -42,6 +42,7 @@ struct evd_text evd_account_new_secret(const struct evd_account *account, struct
 }
 
 struct evd_text evd_account_link(struct evd_call *call, const char *page, struct evd_text secret) {
+    call->sign_in.link_for = evd_secret_investigator(secret);
     return evd_text_print(evd_call_arena(call), EVD_TEXT_FMT "/app/#/%s/" EVD_TEXT_FMT,
                           EVD_TEXT_ARG(call->sign_in.service->origin), page, EVD_TEXT_ARG(secret));
 }

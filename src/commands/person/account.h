@@ -47,6 +47,10 @@ struct evd_text evd_account_new_secret(const struct evd_account *account, struct
 /** The URL that opens a console page with a secret. */
 struct evd_text evd_account_link(struct evd_call *call, const char *page, struct evd_text secret);
 
+/** Adds a sign-in link, writes the account and sets the link_receipt. hours 0: the kind's own lifetime. */
+void evd_account_create_link(struct evd_account_state *state, struct evd_call *call, enum evd_credential_kind kind,
+                             int64_t hours);
+
 /** Sets the receipt to the account_view. */
 void evd_account_respond(const struct evd_account_state *state, struct evd_call *call);
 

@@ -1,14 +1,14 @@
 /* Sign-in links that are handed over in person: for one's own other device, and the operator's for anybody. */
 #include "commands/person/account.h"
 #include "evidenced/base/random.h"
+#include "evidenced/domain/people/access.h"
 
 #include <assert.h>
 
 enum { HOUR_MS = 3600000 };
 
-/* hours 0: the kind's own lifetime. */
-static void create_link(struct evd_call *call, struct evd_account_state *state, enum evd_credential_kind kind,
-                        int64_t hours) {
+void evd_account_create_link(struct evd_account_state *state, struct evd_call *call, enum evd_credential_kind kind,
+                             int64_t hours) {
     struct evd_text secret = evd_account_new_secret(&state->account, call);
     struct evd_credential *link =
         evd_account_add(&state->account, kind, evd_secret_digest(secret, EVD_TEXT("")), call->now_ms);
@@ -22,7 +22,7 @@ static void create_link(struct evd_call *call, struct evd_account_state *state, 
 }
 
 static void device_derive(struct evd_call *call) {
-    create_link(call, call->state, EVD_CREDENTIAL_DEVICE_LINK, 0);
+    evd_account_create_link(call->state, call, EVD_CREDENTIAL_DEVICE_LINK, 0);
 }
 
 const struct evd_command evd_command_create_device_link = {
@@ -77,7 +77,9 @@ static void operator_derive(struct evd_call *call) {
     const struct evd_operator_link_request *request = call->request;
     struct operator_link *state = call->state;
     state->holder.account.may_create_projects |= request->may_create_projects || !state->is_named;
-    create_link(call, &state->holder, EVD_CREDENTIAL_OPERATOR_LINK, request->expires_in_hours);
+    if (state->is_named || state->holder.person.base.version > 0)
+        evd_account_note_recovery(&state->holder.account, evd_uuid_nil(), call->now_ms);
+    evd_account_create_link(&state->holder, call, EVD_CREDENTIAL_OPERATOR_LINK, request->expires_in_hours);
 }
 
 const struct evd_command evd_command_create_operator_link = {

@@ -142,6 +142,8 @@ static void erase_derive(struct evd_call *call) {
         EVD_PUT_RECORD(call, person, person);
     }
     account->credentials.count = 0;
+    account->tokens.count = 0;
+    account->is_server_admin = false;
     if (account->base.version > 0) EVD_REPLACE_RECORD(call, account, account);
     if (state->address_owner != NULL) EVD_DELETE_RECORD(call, address_owner, state->address_owner);
     struct evd_erasure_receipt receipt = {.id = person->base.id, .erased_at = person->erased_at};

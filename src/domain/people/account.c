@@ -51,6 +51,7 @@ struct evd_account evd_account_current(const struct evd_account *stored, evd_uui
     struct evd_account account = stored != NULL ? *stored : (struct evd_account){.base.id = investigator};
     const struct evd_credential *before = account.credentials.items;
     size_t count = evd_uuid_equal(account.generation, generation) ? account.credentials.count : 0;
+    if (!evd_uuid_equal(account.generation, generation)) account.tokens.count = 0;
     account.generation = generation;
     account.credentials.items = EVD_NEW_ARRAY(arena, struct evd_credential, count + 1);
     account.credentials.count = 0;

@@ -78,6 +78,7 @@ test('three people join and vote', { skip }, async () => {
   browser = await launch();
   const ada = await open(link);
   await click(ada, 'Sign in');
+  await ada.getByRole('link', { name: 'Server', exact: true }).waitFor();
   await click(ada, 'New project');
   await ada.getByLabel('Title of the review').fill('Asthma');
   await ada.getByLabel('Eligibility criteria').fill('Randomised trials.');

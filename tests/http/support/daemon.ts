@@ -21,7 +21,7 @@ const generous = { 'subject-rate': '1000000', 'subject-burst': '1000000', 'subje
 
 const freshStore = () => process.env['EVIDENCED_TEST_STORE'] === 'mongodb' ? leaseDatabase() : 'embedded';
 
-type Waiting = { event: string; found: (line: LogLine) => void; ended: (why: Error) => void };
+type Waiting = { event: string; matches: (line: LogLine) => boolean; found: (line: LogLine) => void; ended: (why: Error) => void };
 
 // No daemon and no data outlive the test that made them, however that ends, but for SIGKILL.
 const alive = new Set<ChildProcess>(), directories = new Set<string>();
@@ -54,8 +54,8 @@ class Run {
     });
   }
 
-  logged(event: string): Promise<LogLine> {
-    return new Promise((found, ended) => this.#waiting.push({ event, found, ended }));
+  logged(event: string, matches: Waiting['matches'] = () => true): Promise<LogLine> {
+    return new Promise((found, ended) => this.#waiting.push({ event, matches, found, ended }));
   }
 
   #read(text: string): void {
@@ -66,7 +66,7 @@ class Run {
     } catch {
       return;
     }
-    const at = this.#waiting.findIndex(({ event }) => event === line.event);
+    const at = this.#waiting.findIndex(({ event, matches }) => event === line.event && matches(line));
     if (at >= 0) this.#waiting.splice(at, 1)[0]!.found(line);
   }
 }
@@ -128,8 +128,8 @@ export class Daemon {
   }
 
   /** The next line of this event. */
-  logged(event: string): Promise<LogLine> {
-    return this.#run!.logged(event);
+  logged(event: string, matches?: Waiting['matches']): Promise<LogLine> {
+    return this.#run!.logged(event, matches);
   }
 
   signal(name: NodeJS.Signals): void {

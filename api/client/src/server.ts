@@ -1,0 +1,25 @@
+// What a server administrator can do to an account. Read `/v1/server` and `/v1/server/people` with `client.reads`.
+import { attempt, type Fate, type Patience } from './attempts.js';
+import { pathOf, type Wire } from './wire.js';
+
+export class Server {
+  readonly #wire: Wire;
+
+  constructor(wire: Wire) {
+    this.#wire = wire;
+  }
+
+  /** The body is a LinkReceipt. That of the other calls is a PersonView. */
+  createRecoveryLink(investigator: string, options: Patience = {}): Promise<Fate> {
+    return attempt(this.#wire, { method: 'POST', path: pathOf('/v1/server/people/{investigator}/recovery-links', { investigator }) }, options);
+  }
+
+  signOut(investigator: string, options: Patience = {}): Promise<Fate> {
+    return attempt(this.#wire, { method: 'DELETE', path: pathOf('/v1/server/people/{investigator}/sessions', { investigator }) }, options);
+  }
+
+  setCreator(investigator: string, granted: boolean, options: Patience = {}): Promise<Fate> {
+    const path = pathOf('/v1/server/people/{investigator}/creator', { investigator });
+    return attempt(this.#wire, { method: 'POST', path, body: JSON.stringify({ granted }) }, options);
+  }
+}

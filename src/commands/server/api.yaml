@@ -1,0 +1,96 @@
+tags:
+  Server: |
+    For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people, and
+    unless `sign-in-url` is set.
+
+parameters:
+  token: The personal token's id.
+
+operations:
+  GetServer:
+    tag: Server
+    summary: Read disk use and the time of the last backup
+    description: Both are known only for the embedded store.
+    response: {embeddedStore: true, diskBytes: 42949672960, freeBytes: 32212254720, lastBackupAt: "2026-03-01T03:00:00.000Z"}
+  ListPeople:
+    tag: Server
+    summary: List built-in accounts
+    description: In order of id.
+    response: {items: [{id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: true, serverAdministrator: true, sessions: 0, tokens: 0}], next: null}
+  CreateRecoveryLink:
+    tag: Server
+    summary: Make a sign-in link for another person
+    description: It works once, within 24 hours. It revokes the previous one and the person's tokens, and the person sees who made it.
+    response: {url: "https://reviews.example.org/app/#/sign-in/9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6", expiresAt: "2026-03-02T09:31:00.000Z", investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace}
+  SignOutPerson:
+    tag: Server
+    summary: Sign a person out everywhere
+    description: Ends their sessions, and revokes their links and personal tokens.
+    response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: true, serverAdministrator: true, sessions: 0, tokens: 0}
+  SetCreator:
+    tag: Server
+    summary: Grant or revoke the right to create projects
+    description: It applies from the browser's next token, within five minutes.
+    request: {granted: true}
+    response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: true, serverAdministrator: true, sessions: 0, tokens: 0}
+  SetServerAdministrator:
+    tag: Server
+    summary: Name or remove a server administrator
+    description: Only over the control socket.
+    request: {granted: true}
+    response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: true, serverAdministrator: true, sessions: 0, tokens: 0}
+  GetAccess:
+    tag: Sign-in
+    summary: Read your personal tokens and your last recovery link
+    description: Expired tokens are left out.
+    response: {serverAdministrator: false, tokens: []}
+  CreatePersonalToken:
+    tag: Sign-in
+    summary: Create a token for scripts
+    description: Needs a live session. The token has your current roles in one project. You can have 20, with different names.
+    request: {name: R on my laptop, projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, readOnly: true, expiresInDays: 90}
+    response: {id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, token: evd_EXAMPLE, expiresAt: "2026-05-30T09:31:00.000Z"}
+  RevokePersonalToken:
+    tag: Sign-in
+    summary: Revoke a personal token
+    description: Needs a live session. The token stops working at once.
+    response: {serverAdministrator: false, tokens: []}
+
+types:
+  server_view:
+    description: The server's disk and backups.
+    members:
+      embeddedStore: False on MongoDB.
+      diskBytes: The size of the data directory's file system. Absent if unknown.
+      freeBytes: How much of `diskBytes` is free.
+      lastBackupAt: When the last successful backup ended. Absent if none is recorded.
+  person_view:
+    description: A built-in account.
+    members:
+      canCreateProjects: Whether the person may create projects.
+      serverAdministrator: Whether the person may use the server page.
+      sessions: The number of signed-in browsers.
+      tokens: The number of personal tokens.
+      usedAt: The last use of one of these sessions, to within a day.
+  person_page:
+    description: A page of accounts.
+  right_request:
+    description: A change to a person's right.
+    members: {granted: False revokes it.}
+  personal_token_request:
+    description: A new personal token.
+    members: {readOnly: Allow only GET and HEAD., expiresInDays: Its lifetime.}
+  personal_token_receipt:
+    description: A new personal token, which cannot be shown again.
+    members: {token: The bearer token., expiresAt: When it stops working.}
+  personal_token_view:
+    description: A personal token, without its secret.
+    members: {readOnly: It allows only GET and HEAD., createdAt: When it was made., expiresAt: When it stops working.}
+  access_view:
+    description: Ways into the caller's account besides their browsers.
+    members:
+      serverAdministrator: Whether the caller may use the server page.
+      tokens: Oldest first.
+      recoveryLinkAt: When somebody else last made a sign-in link for the caller.
+      recoveryLinkBy: Who made it. Absent for the operator.
+      recoveryLinkByName: Their name.

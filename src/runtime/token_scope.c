@@ -1,0 +1,40 @@
+/* What a personal token may call. Checked in every attempt, so a revocation holds at once on every daemon. */
+#include "evidenced/domain/people/access.h"
+#include "runtime/private.h"
+
+#include <assert.h>
+
+#define PROJECT "/v1/projects/{project}"
+
+/* A write below these paths could give access that outlives the token. */
+static bool grants_access(const struct evd_command *command) {
+    static const char *const paths[] = {PROJECT "/members", PROJECT "/invitations", PROJECT "/events/tickets"};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
+        if (strncmp(command->path, paths[i], strlen(paths[i])) == 0) return true;
+    return false;
+}
+
+static struct evd_outcome refuse(const struct evd_call *call, const struct evd_personal_token *token) {
+    const struct evd_command *command = call->command;
+    bool is_get = command->method == EVD_COMMAND_GET;
+    assert(command->path != NULL); /* only the edge sets a token */
+    if (token == NULL) return evd_outcome_of(EVD_UNAUTHENTICATED);
+    if (is_get && strcmp(command->path, "/v1/me") == 0) return evd_ok();
+    if (command->makes_project || !evd_uuid_equal(token->project, call->ids.project))
+        return evd_refused(EVD_REASON_PERMISSION,
+                           EVD_TEXT("A personal token works only in the project that it was made for."));
+    if (is_get) return evd_ok();
+    if (token->is_read_only) return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("This personal token is read-only."));
+    if (command->outside || grants_access(command))
+        return evd_refused(
+            EVD_REASON_PERMISSION,
+            EVD_TEXT("A personal token cannot change who has access, or delete the project. Use the console."));
+    return evd_ok();
+}
+
+void evd_attempt_admit_personal_token(struct evd_call *call) {
+    if (evd_uuid_is_nil(call->personal_token)) return;
+    struct evd_outcome outcome =
+        refuse(call, evd_account_find_token(call->reads->account, call->personal_token, call->now_ms));
+    if (outcome.code != EVD_OK) evd_attempt_settle(call, outcome);
+}

@@ -1,0 +1,52 @@
+// The server page and personal tokens.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Daemon } from '../../http/support/daemon.js';
+import { ctl } from '../../http/support/integrity.js';
+import { audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
+
+test('a colleague uses a token, is signed out, and returns by a recovery link', { skip }, async t => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }), browser = await launch();
+  t.after(() => browser.close().then(() => daemon.done()));
+  const control = (...words: string[]) => JSON.parse(ctl([...words, '--json', '--control', daemon.control]));
+  const ada = await newProfile(browser), ben = await newProfile(browser), owner = control('sign-in-link');
+  control('person', 'grant', owner.investigatorId, 'administrator');
+  await ada.goto(owner.url);
+  await click(ada, 'Sign in');
+  await ben.goto(control('sign-in-link', '--new-account').url);
+  await click(ben, 'Sign in');
+  await click(ben, 'New project');
+  await ben.getByLabel('Title of the review').fill('Asthma');
+  await ben.getByLabel('Your name').fill(`Ben ${MARKUP}`);
+  await click(ben, 'Create project');
+  await ben.waitForURL(/projects/);
+
+  await ben.goto(`${daemon.api}/app/#/account`);
+  await click(ben, 'New token');
+  await ben.getByLabel('Token name').fill(`R ${MARKUP}`);
+  await audit(ben, 'token-form');
+  await click(ben, 'Create token');
+  const headers = { Authorization: `Bearer ${await ben.getByLabel('Your new token').inputValue()}` };
+  assert.equal((await fetch(`${daemon.api}/v1/me`, { headers })).status, 200);
+  await audit(ben, 'tokens');
+  await click(ben, 'Revoke');
+  await ben.getByLabel('Your new token').waitFor({ state: 'detached' });
+  assert.equal((await fetch(`${daemon.api}/v1/me`, { headers })).status, 401);
+  await ben.goto(`${daemon.api}/app/#/server`);
+  await sees(ben, 'This page is for');
+
+  await click(ada, 'Server');
+  const row = ada.getByRole('listitem').filter({ hasText: 'Ben' });
+  await click(row, 'Disallow new projects');
+  await sees(row, /^Allow new projects/);
+  await click(row, 'Sign out');
+  await sees(row, 'Signed out');
+  await click(row, 'Recovery link');
+  const laptop = await newProfile(browser);
+  await laptop.goto(await ada.getByLabel('Recovery link for Ben').inputValue());
+  await audit(ada, 'server');
+  await click(laptop, `Sign in as Ben ${MARKUP}`);
+  await sees(laptop, 'made a recovery link for your account');
+  await sees(laptop, 'Asthma');
+  assert.deepEqual(faults, []);
+});
