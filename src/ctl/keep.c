@@ -5,6 +5,7 @@
 #include "target.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <unistd.h>
 
 enum { BACKUP_SILENCE_SECONDS = 3600, PATH_BYTES = 4096 };
@@ -17,6 +18,17 @@ static const char *absolute(struct evd_ctl *ctl, const char *path) {
         evd_text_print(&ctl->arena, "%s%s%s", here == NULL ? "" : here, here == NULL ? "" : "/", path).bytes;
     free(here);
     return whole;
+}
+
+static bool lacks_files(const char *backup) {
+    char path[PATH_MAX], line[PATH_MAX];
+    bool lacks = false;
+    FILE *inventory = snprintf(path, sizeof path, "%s/INVENTORY", backup) < PATH_MAX ? fopen(path, "re") : NULL;
+    if (inventory == NULL) return false;
+    while (!lacks && fgets(line, sizeof line, inventory) != NULL)
+        lacks = evd_text_starts_with(evd_text_from(line), EVD_TEXT("lost "));
+    (void)fclose(inventory);
+    return lacks;
 }
 
 static enum evd_ctl_exit backup(struct evd_ctl *ctl) {
@@ -33,6 +45,10 @@ static enum evd_ctl_exit backup(struct evd_ctl *ctl) {
     if (status != EVD_CTL_DONE) return status;
     if (!evd_ctl_print_json(ctl, &answer)) evd_ctl_show_object(ctl, answer.json, NULL);
     evd_ctl_answer_done(&answer);
+    if (lacks_files(directory))
+        evd_ctl_complain(
+            ctl,
+            "This backup lacks full texts that the store has lost. Keep older backups, and run: evidencectl verify");
     return EVD_CTL_DONE;
 }
 

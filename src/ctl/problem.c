@@ -105,7 +105,8 @@ static void tell_trouble(struct evd_ctl *ctl, const struct evd_ctl_call *call, c
         break;
     case EVD_CTL_CUT_SHORT:
         evd_ctl_complain(ctl, "The response was cut short: %s.", answer->why);
-        evd_ctl_add(ctl, "The output is incomplete; run the command again.");
+        evd_ctl_add(ctl, "The output is incomplete; run the command again. If that fails too, `evidencectl verify` "
+                         "names any damaged file.");
         break;
     case EVD_CTL_NOT_TRUSTED:
         evd_ctl_complain(ctl, "The server cannot be trusted: %s.", answer->why);

@@ -9,6 +9,7 @@
 #include "daemon_integrity.h"
 
 #include "evidenced/base/clock.h"
+#include "evidenced/base/directory.h"
 #include "evidenced/base/random.h"
 #include "evidenced/commands/integrity.h"
 #include "evidenced/commands/sign_in.h"
@@ -26,13 +27,6 @@ enum { PATH_BYTES = 4096 };
 static int failed(char *ret_error, const char *what, const char *why) {
     (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.300s: %.440s", what, why);
     return 1;
-}
-
-static bool sync_directory(const char *path) {
-    int directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool synced = directory >= 0 && fsync(directory) == 0;
-    if (directory >= 0) (void)close(directory);
-    return synced;
 }
 
 static bool run(struct evd_runtime *runtime, const struct evd_command *command, evd_uuid project, void *request,
@@ -111,7 +105,7 @@ static int restore(const char *data, const char *from, char *ret_error) {
     if (!evd_embedded_check_backup(from, checked)) return failed(ret_error, from, checked);
     if (!evd_embedded_restore(&options, from, said)) return failed(ret_error, from, said);
     if (!record_in_embedded(parts, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG, ret_error)) return 1;
-    if (rename(parts, target) != 0 || !sync_directory(data)) return failed(ret_error, target, strerror(errno));
+    if (rename(parts, target) != 0 || !evd_directory_sync(data)) return failed(ret_error, target, strerror(errno));
     (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.480s%s%.260s", said,
                    said[0] != '\0' && checked[0] != '\0' ? " " : "", checked);
     return 0;

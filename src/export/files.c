@@ -15,13 +15,15 @@ const struct evd_parameter evd_parameter_files = {.name = "files", .kind = EVD_P
 struct evd_export_files {
     struct evd_value after[2]; /* with `id`, the last file that was begun or passed over */
     evd_uuid id;
-    int64_t sent_bytes; /* of that file; 0: it is finished */
+    int64_t sent_bytes;               /* of that file; 0: it is finished */
+    struct evd_sha256_running digest; /* of those bytes */
     struct evd_buffer table;
 };
 
 struct piece {
     const struct evd_study_file *file; /* NULL: there are no more, or the current one was deleted */
     struct evd_text bytes;
+    struct evd_sha256_running digest; /* including `bytes` */
     bool is_in_cut;
 };
 
@@ -31,6 +33,7 @@ static void files_read(struct evd_call *call, const struct evd_export_stream *st
     const struct evd_file_content *content;
     int64_t sent_bytes = state == NULL ? 0 : state->sent_bytes;
     if (sent_bytes > 0) {
+        piece->digest = state->digest;
         EVD_WANT(call, STUDY_FILE, state->id, &piece->file);
         evd_reader_fetch(call);
     } else {
@@ -49,7 +52,7 @@ static void files_read(struct evd_call *call, const struct evd_export_stream *st
     if (!piece->is_in_cut) return;
     EVD_WANT(call, FILE_CONTENT, piece->file->content, &content);
     evd_reader_fetch(call);
-    piece->bytes = evd_file_piece_read(call, content, sent_bytes, piece->file->size_bytes);
+    piece->bytes = evd_file_checked_piece_read(call, content, sent_bytes, &piece->digest);
 }
 
 static struct evd_outcome files_refuse(struct evd_call *call, struct evd_export_stream *stream) {
@@ -57,7 +60,11 @@ static struct evd_outcome files_refuse(struct evd_call *call, struct evd_export_
     if (piece->file == NULL && stream->part.files != NULL && stream->part.files->sent_bytes > 0)
         return (struct evd_outcome){
             .code = EVD_NOT_FOUND, .detail = EVD_TEXT("A file was deleted while it was being exported. Export again.")};
-    return evd_outcome_of(piece->is_in_cut && piece->bytes.size_bytes == 0 ? EVD_STORE_IS_CORRUPT : EVD_OK);
+    if (!piece->is_in_cut || piece->bytes.size_bytes > 0) return evd_ok();
+    return (struct evd_outcome){
+        .code = EVD_STORE_IS_CORRUPT,
+        .detail =
+            EVD_TEXT("A file is damaged on the server. `evidencectl verify` names it; attach it again to repair it.")};
 }
 
 /* The start of a long name, in whole characters, and its extension. */
@@ -128,6 +135,7 @@ static bool files_write(struct evd_call *call, struct evd_export_stream *stream,
         if (piece->is_in_cut) begin_file(call, stream, file);
     }
     evd_zip_add(evd_archive_zip(stream), piece->bytes);
+    state->digest = piece->digest;
     state->sent_bytes += (int64_t)piece->bytes.size_bytes;
     if (state->sent_bytes == file->size_bytes) state->sent_bytes = 0;
     return true;

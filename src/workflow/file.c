@@ -22,6 +22,18 @@ struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file
     return (struct evd_text){bytes + (first - start), (size_t)(end - first)};
 }
 
+struct evd_text evd_file_checked_piece_read(struct evd_call *call, const struct evd_file_content *content,
+                                            int64_t first, struct evd_sha256_running *digest) {
+    if (content == NULL) return EVD_TEXT("");
+    struct evd_text piece = evd_file_piece_read(call, content, first, content->size_bytes);
+    if (first == 0) evd_sha256_begin(digest);
+    evd_sha256_add(digest, piece.bytes, piece.size_bytes);
+    if (first + (int64_t)piece.size_bytes < content->size_bytes) return piece;
+    return evd_text_equal(evd_sha256_text(evd_sha256_so_far(digest), evd_call_arena(call)), content->sha256)
+               ? piece
+               : EVD_TEXT("");
+}
+
 int64_t evd_file_usage_read(struct evd_call *call) {
     const struct evd_scan scan = {.index = EVD_INDEX_file_usage_changes, .limit = USUAL_CHANGES};
     const struct evd_file_usage *usage;

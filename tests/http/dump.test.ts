@@ -137,13 +137,18 @@ test('an import that was running continues after the load', async () => {
   await verified(review);
 });
 
-test('a damaged PDF fails the dump until it is uploaded again', async () => {
+test('a damaged PDF fails the dump and review.zip until it is uploaded again', async () => {
   const review = await Review.ready(laptop), report = pdf(), attach = () => body(upload(review, review.admin, review.studies[0]!, report));
   const stored = `${dataOf(laptop)}/store/files/${review.project}-${(await attach()).sha256}`;
   rmSync(stored);
   writeFileSync(stored, pdf());
+  const archive = () => ctl(['export', 'review', '--files', '-o', `${dataOf(laptop)}/review.zip`, '--project', review.project, '--server', laptop.api, '--token-file', token]);
+  const token = `${dataOf(laptop)}/token`;
+  writeFileSync(token, review.admin.token!, { mode: 0o600 });
   assert.throws(() => dump(review), /verify/);
+  assert.throws(archive, /verify/);
   await attach();
+  archive();
   load(server, dump(review));
 });
 

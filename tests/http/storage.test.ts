@@ -169,6 +169,8 @@ test('a backup of a store that has lost a file says so, and does not displace th
   assert.equal(nightly(daemon).status, 0);
   rmSync(pathOf(review, bytes));
   assert.match(nightly(daemon).stderr, /has lost full texts/);
+  const byHand = spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`, ['backup', `${data}/by-hand`, '--control', daemon.control], { encoding: 'utf8' });
+  assert.match(byHand.stderr, /lacks full texts/);
   const [good, lacking] = backups();
   assert.match(ctl(['restore', `${data}/backups/${lacking}`, '--data', `${data}/restored`]), /Damaged full texts in the backup: 1,/);
   if (!await setReserve(daemon, free => 1.3 * free)) return context.skip('the disk is too large');

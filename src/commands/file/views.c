@@ -102,19 +102,6 @@ struct piece {
     struct evd_sha256_running digest; /* including `bytes` */
 };
 
-/* Withholds the last piece of a whole file that does not match its digest, so that the download fails. */
-static void check_digest(struct piece *piece, const struct progress *progress, struct evd_arena *arena) {
-    if (piece->count != piece->file->size_bytes || piece->bytes.size_bytes == 0) return;
-    if (progress == NULL)
-        evd_sha256_begin(&piece->digest);
-    else
-        piece->digest = progress->digest;
-    evd_sha256_add(&piece->digest, piece->bytes.bytes, piece->bytes.size_bytes);
-    bool is_last = piece->next + (int64_t)piece->bytes.size_bytes == piece->count;
-    if (is_last && !evd_text_equal(evd_sha256_text(evd_sha256_so_far(&piece->digest), arena), piece->file->sha256))
-        piece->bytes = EVD_TEXT("");
-}
-
 static void get_read(struct evd_call *call) {
     struct piece *piece = EVD_CALL_STATE(call, piece);
     const struct evd_file_content *content;
@@ -132,8 +119,10 @@ static void get_read(struct evd_call *call) {
     piece->next = progress == NULL ? piece->first : progress->next;
     EVD_WANT(call, FILE_CONTENT, piece->file->content, &content);
     evd_reader_fetch(call);
-    piece->bytes = evd_file_piece_read(call, content, piece->next, piece->first + piece->count);
-    check_digest(piece, progress, evd_call_arena(call));
+    if (progress != NULL) piece->digest = progress->digest;
+    piece->bytes = piece->count == piece->file->size_bytes
+                       ? evd_file_checked_piece_read(call, content, piece->next, &piece->digest)
+                       : evd_file_piece_read(call, content, piece->next, piece->first + piece->count);
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {

@@ -12,13 +12,6 @@ bool evd_path_join(const char *directory, const char *name, char ret_path[PATH_M
     return false;
 }
 
-bool evd_directory_sync(const char *path) {
-    int directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool is_synced = directory >= 0 && fsync(directory) == 0;
-    if (directory >= 0) (void)close(directory);
-    return is_synced;
-}
-
 static bool is_itself(const char *name) {
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
 }

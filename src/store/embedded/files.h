@@ -11,6 +11,7 @@
 #ifndef EVIDENCED_STORE_EMBEDDED_FILES_H
 #define EVIDENCED_STORE_EMBEDDED_FILES_H
 
+#include "evidenced/base/directory.h"
 #include "internal.h"
 
 #include <limits.h>
@@ -22,8 +23,6 @@ enum { EVD_DIGEST_TEXT_BYTES = 2 * EVD_SHA256_BYTES };
 
 /** False, with errno set: the path is too long. */
 bool evd_path_join(const char *directory, const char *name, char ret_path[PATH_MAX]);
-/** False, with errno set: it cannot be opened or synced. */
-bool evd_directory_sync(const char *path);
 /** Deletes what an interrupted backup or restore left there. False, and a sentence: it holds anything else. */
 bool evd_directory_discard(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 
