@@ -1,0 +1,65 @@
+/*
+ * Search queries as bounded trees. Pure; all results are in the arena. The syntax is in docs/api/search.md.
+ *
+ * Syntax that bibliographic databases read in different ways, or that needs a thesaurus, is refused by name.
+ */
+#ifndef EVIDENCED_DOMAIN_SEARCH_QUERY_H
+#define EVIDENCED_DOMAIN_SEARCH_QUERY_H
+
+#include "evidenced/domain/search/words.h"
+
+enum {
+    EVD_SEARCH_QUERY_BYTES = 4000,
+    EVD_SEARCH_QUERY_WORDS = 500,
+    EVD_SEARCH_QUERY_PARENTHESES = 50, /* open at once */
+    EVD_SEARCH_QUERY_HEIGHT = 16       /* of the tree: FTS5's parser has 100 stack entries, and a level takes 4 */
+};
+
+enum evd_search_kind { EVD_SEARCH_PHRASE, EVD_SEARCH_YEARS, EVD_SEARCH_AND, EVD_SEARCH_OR, EVD_SEARCH_NOT };
+
+struct evd_search_term {
+    struct evd_text word; /* folded */
+    bool is_prefix;
+    struct evd_search_term *next;
+};
+
+struct evd_search_query {
+    enum evd_search_kind kind;
+    unsigned fields;                /* PHRASE: a bit for each evd_search_field */
+    struct evd_search_term *terms;  /* PHRASE: consecutive words, at least one */
+    int from_year, to_year;         /* YEARS: inclusive, 1 to 9999 */
+    struct evd_search_query *first; /* AND, OR: two or more operands; NOT: one */
+    struct evd_search_query *next;  /* the parent's next operand */
+};
+
+struct evd_search_error {
+    size_t position;         /* in Unicode characters, from 1 */
+    struct evd_text message; /* terminated: "At character 9: this parenthesis is never closed." */
+};
+
+/** Parse `query=`. NULL, with *ret_error set, when the text is not a query, which includes a blank text. */
+const struct evd_search_query *evd_search_query_parse(struct evd_text text, struct evd_arena *arena,
+                                                      struct evd_search_error *ret_error);
+
+/**
+ * Read `q=`: every word but a few stop words, in the title, abstract, authors or keywords. "Lund et al. 2020" also
+ * matches by author and year. NULL when there is no such word, which matches nothing.
+ */
+const struct evd_search_query *evd_search_query_of_words(struct evd_text text, struct evd_arena *arena);
+
+/** The whole query as one text to bind to MATCH, on a table of evd_search_column. */
+struct evd_text evd_search_query_fts5(const struct evd_search_query *query, struct evd_arena *arena);
+
+/** Does the study match? The same result as FTS5 gives, from the record alone. Ignores whether it is removed. */
+bool evd_search_query_matches(const struct evd_search_query *query, const struct evd_study *study,
+                              struct evd_arena *arena);
+
+struct evd_search_span {
+    size_t start, end; /* byte offsets */
+};
+
+/** Find the first `most` places in one field's text that match a phrase which is not negated. Returns their number. */
+size_t evd_search_query_hits(const struct evd_search_query *query, enum evd_search_field field, struct evd_text text,
+                             size_t most, struct evd_search_span *ret_spans);
+
+#endif

@@ -1,0 +1,260 @@
+/*
+ * Recursive descent over the tokens:
+ *
+ *   query   = factor {OR factor} | factor {[AND] factor}
+ *   factor  = [NOT] operand
+ *   operand = FIELD (WORD | QUOTED | group) | (WORD {WORD} | QUOTED | group) [TAG]
+ *   group   = OPEN query CLOSE
+ *
+ * OR does not mix with AND, because PubMed reads from left to right, Ovid takes AND first and Scopus OR.
+ * `fields` is 0 where the query names none. After an error, results are NULL or incomplete.
+ */
+#include "domain/search/lexer.h"
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/references/study_identity.h"
+
+#include <assert.h>
+#include <string.h>
+
+enum { LAST_YEAR = 9999, YEAR_DIGITS = 4, PMID_DIGITS = 6, DOI_PREFIX_BYTES = 7 };
+
+struct parser {
+    struct evd_search_source source;
+    const struct evd_search_token *token;
+    size_t depth, words;
+    bool is_in_tag; /* under a PubMed or Ovid tag, adjacent words are a phrase */
+};
+
+static struct evd_search_query *parse_query(struct parser *parser, unsigned fields);
+
+static struct evd_search_query *fail(struct parser *parser, struct evd_text culprit, const char *message) {
+    evd_search_fail(&parser->source, culprit, message);
+    return NULL;
+}
+
+static bool take(struct evd_text *text, const char *prefix) {
+    if (!evd_text_starts_with(*text, evd_text_from(prefix))) return false;
+    *text = (struct evd_text){text->bytes + strlen(prefix), text->size_bytes - strlen(prefix)};
+    return true;
+}
+
+static int take_year(struct evd_text *text) {
+    int year = evd_search_year_of(evd_text_cut(*text, YEAR_DIGITS));
+    if (year > 0) *text = (struct evd_text){text->bytes + YEAR_DIGITS, text->size_bytes - YEAR_DIGITS};
+    return year;
+}
+
+static struct evd_search_query *years_of(struct parser *parser, struct evd_text text) {
+    struct evd_text rest = text;
+    bool is_after = take(&rest, ">"), is_before = !is_after && take(&rest, "<");
+    int gap = (is_after || is_before) && !take(&rest, "=");
+    int first = take_year(&rest), last = 0, from = first, to = first;
+    if (is_after || is_before) {
+        from = is_after ? first + gap : 1;
+        to = is_after ? LAST_YEAR : first - gap;
+    } else if (take(&rest, "-") || take(&rest, "..") || take(&rest, ":")) {
+        last = take_year(&rest);
+        from = first > 0 ? first : 1;
+        to = last > 0 ? last : LAST_YEAR;
+    }
+    const struct evd_search_token *next = parser->token;
+    bool is_split =
+        next->kind == TOKEN_WORD && (strchr("-:.", next->text.bytes[0]) != NULL || evd_search_year_of(next->text) > 0 ||
+                                     evd_text_equal_ignoring_case(next->text, EVD_TEXT("to")));
+    if (rest.size_bytes > 0 || first + last == 0 || from > to || is_split)
+        return fail(parser, text, "is not a whole year or range. Write 2020, 2015-2020 or >=2015, without spaces.");
+    return evd_search_years_new(from, to, parser->source.arena);
+}
+
+/* Inside quotes, a question mark that ends a word and a dollar sign that begins one are punctuation. */
+static void check_wildcards(struct parser *parser, struct evd_text text, size_t prefixes) {
+    bool is_quoted = text.bytes > parser->source.text.bytes && text.bytes[-1] == '"';
+    size_t truncations = 0;
+    for (size_t at = 0; at < text.size_bytes; at++) {
+        char c = text.bytes[at];
+        bool begins = at == 0 || text.bytes[at - 1] == ' ';
+        bool ends = at + 1 == text.size_bytes || strchr(" :.]", text.bytes[at + 1]) != NULL;
+        truncations += c == '*' || (c == '$' && !begins);
+        if ((c == '?' && !(is_quoted && ends)) || (c == '#' && !begins))
+            fail(parser, (struct evd_text){text.bytes + at, 1},
+                 "is not supported as a wildcard. Remove it, use * at the end of a word, or join the spellings with "
+                 "OR.");
+    }
+    if (truncations > prefixes)
+        fail(parser, text, "can be truncated only at the end of a word of two or more letters, as in random*.");
+}
+
+/* NULL when the text has no word. */
+static struct evd_search_term *terms_of(struct parser *parser, struct evd_text text) {
+    struct evd_search_term *first = NULL, **link = &first;
+    size_t prefixes = 0, after_prefix = SIZE_MAX;
+    for (struct evd_search_word word = {0}; evd_search_word_next(&word, text); link = &(*link)->next) {
+        if (word.start == after_prefix) prefixes--; /* the sign is inside a word */
+        bool is_long_enough = first != NULL || word.size_bytes > 1;
+        *link = evd_search_term_new((struct evd_text){word.bytes, word.size_bytes}, parser->source.arena);
+        if (++parser->words > EVD_SEARCH_QUERY_WORDS) fail(parser, text, "exceeds the limit of 500 words.");
+        if (!is_long_enough || word.end == text.size_bytes || strchr("*$", text.bytes[word.end]) == NULL) continue;
+        (*link)->is_prefix = true;
+        prefixes++;
+        after_prefix = word.end + 1;
+    }
+    check_wildcards(parser, text, prefixes);
+    return first;
+}
+
+/* Without a field, 10.5/100 is no DOI and 250 no PMID. NULL when the text is neither. */
+static struct evd_search_query *identifier_of(struct evd_text text, unsigned fields, struct evd_arena *arena) {
+    struct evd_text doi = evd_study_identity_normalise(EVD_IDENTITY_DOI, text, arena);
+    struct evd_text pmid = evd_study_identity_normalise(EVD_IDENTITY_PMID, text, arena);
+    if (memchr(text.bytes, '*', text.size_bytes) != NULL) return NULL;
+    if (doi.bytes != NULL &&
+        (fields == IN_DOI ||
+         (fields == 0 && memchr(doi.bytes, '/', evd_text_cut(doi, DOI_PREFIX_BYTES).size_bytes) == NULL)))
+        return evd_search_phrase_new(evd_search_term_new(evd_search_doi_word(doi, arena), arena), IN_CODES, arena);
+    if (pmid.bytes != NULL &&
+        (fields == IN_PMID || (fields == 0 && pmid.size_bytes >= PMID_DIGITS && text.bytes[0] != '0')))
+        return evd_search_phrase_new(evd_search_term_new(pmid, arena), fields == 0 ? IN_DEFAULT | IN_CODES : IN_CODES,
+                                     arena);
+    return NULL;
+}
+
+/* NULL without an error when the text has no word. */
+static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text text, unsigned fields) {
+    struct evd_arena *arena = parser->source.arena;
+    if (fields == IN_YEAR) return years_of(parser, text);
+    struct evd_search_query *identifier = identifier_of(text, fields, arena);
+    if (identifier != NULL) return identifier;
+    if (fields > IN_YEAR) return fail(parser, text, fields == IN_DOI ? "is not a whole DOI." : "is not a PMID.");
+    struct evd_search_term *terms = terms_of(parser, text);
+    if (terms == NULL) return NULL;
+    struct evd_search_query *phrase = evd_search_phrase_new(terms, fields == 0 ? IN_DEFAULT : fields, arena);
+    int year = fields == 0 && terms->next == NULL && !terms->is_prefix ? evd_search_year_of(terms->word) : 0;
+    return year == 0 ? phrase : evd_search_join(EVD_SEARCH_OR, phrase, evd_search_years_new(year, year, arena), arena);
+}
+
+static struct evd_text text_between(const struct evd_search_token *first, const struct evd_search_token *last) {
+    return (struct evd_text){first->text.bytes, (size_t)(last->text.bytes - first->text.bytes) + last->text.size_bytes};
+}
+
+/* All of the tokens up to `end`, in any order. The word before "et al" is an author. */
+static struct evd_search_query *parse_words(struct parser *parser, const struct evd_search_token *end,
+                                            unsigned fields) {
+    struct evd_search_query *all = NULL;
+    while (parser->token < end) {
+        const struct evd_search_token *word = parser->token++;
+        bool is_author = (fields == 0 || fields == IN_AUTHORS) && word[1].kind == TOKEN_WORD &&
+                         word[2].kind == TOKEN_WORD && word[2].text.size_bytes <= strlen("al.,") &&
+                         evd_search_et_al_end(text_between(word + 1, word + 2), 0) > 0;
+        if (is_author) parser->token += 2;
+        all = evd_search_join(EVD_SEARCH_AND, all, leaf_of(parser, word->text, is_author ? IN_AUTHORS : fields),
+                              parser->source.arena);
+    }
+    return all;
+}
+
+/* The token after the group, phrase or words that begin here. */
+static const struct evd_search_token *operand_end(const struct evd_search_token *token, bool is_one_word) {
+    if (token->kind == TOKEN_WORD && !is_one_word) {
+        while (token->kind == TOKEN_WORD)
+            token++;
+        return token;
+    }
+    for (size_t depth = 0; token->kind != TOKEN_END; token++) {
+        if (token->kind == TOKEN_OPEN) depth++;
+        if (token->kind == TOKEN_CLOSE) depth--;
+        if (depth == 0) return token + 1;
+    }
+    return token;
+}
+
+// NOLINTBEGIN(misc-no-recursion): bounded by EVD_SEARCH_QUERY_PARENTHESES
+static struct evd_search_query *parse_group(struct parser *parser, unsigned fields) {
+    const struct evd_search_token *open = parser->token++;
+    if (++parser->depth > EVD_SEARCH_QUERY_PARENTHESES) return fail(parser, open->text, "is nested too deeply.");
+    struct evd_search_query *query = parse_query(parser, fields);
+    if (parser->token->kind != TOKEN_CLOSE) return fail(parser, open->text, "is never closed.");
+    parser->depth--;
+    parser->token++;
+    return query;
+}
+
+static struct evd_search_query *parse_operand(struct parser *parser, unsigned fields, bool is_negated) {
+    const struct evd_search_token *field = parser->token->kind == TOKEN_FIELD ? parser->token++ : NULL;
+    const struct evd_search_token *first = parser->token;
+    if (first->kind != TOKEN_WORD && first->kind != TOKEN_QUOTED && first->kind != TOKEN_OPEN)
+        return fail(parser, first->text,
+                    first->kind == TOKEN_END ? "a search term is missing." : "needs a search term before it.");
+    const struct evd_search_token *end = operand_end(first, field != NULL);
+    bool is_tagged = end->kind == TOKEN_TAG;
+    const struct evd_search_token *named = is_tagged ? end : field;
+    if (named != NULL && (fields != 0 || (is_tagged && field != NULL)))
+        return fail(parser, named->text, "is a second field for the same term.");
+    if (named != NULL) fields = named->fields;
+    struct evd_text text = text_between(first, end - 1);
+    struct evd_search_query *query;
+    if (first->kind == TOKEN_OPEN) {
+        bool was_in_tag = parser->is_in_tag;
+        parser->is_in_tag = was_in_tag || is_tagged;
+        query = parse_group(parser, fields);
+        parser->is_in_tag = was_in_tag;
+    } else if (is_tagged || parser->is_in_tag) {
+        parser->token = end;
+        query = leaf_of(parser, text, fields);
+    } else if (is_negated && end - first > 1) {
+        return fail(parser, text, "needs quotes, parentheses or AND, to show how much NOT excludes.");
+    } else {
+        query = parse_words(parser, end, fields);
+    }
+    if (query == NULL) return fail(parser, text, "has no letter or digit to search for.");
+    if (is_tagged) parser->token = end + 1;
+    return query;
+}
+
+static struct evd_search_query *parse_factor(struct parser *parser, unsigned fields) {
+    if (parser->token->kind != TOKEN_NOT) return parse_operand(parser, fields, false);
+    parser->token++;
+    const struct evd_search_query negation = {.kind = EVD_SEARCH_NOT, .first = parse_operand(parser, fields, true)};
+    return evd_arena_copy(parser->source.arena, &negation, sizeof negation);
+}
+
+static size_t height_of(const struct evd_search_query *query) {
+    size_t highest = 0;
+    for (const struct evd_search_query *operand = query->first; operand != NULL; operand = operand->next) {
+        size_t height = height_of(operand);
+        if (height > highest) highest = height;
+    }
+    return highest + 1;
+}
+
+static struct evd_search_query *parse_query(struct parser *parser, unsigned fields) {
+    struct evd_text start = parser->token->text;
+    struct evd_search_query *query = parse_factor(parser, fields);
+    bool is_or = parser->token->kind == TOKEN_OR;
+    while (parser->source.error.position == 0 && parser->token->kind != TOKEN_END &&
+           parser->token->kind != TOKEN_CLOSE) {
+        if ((parser->token->kind == TOKEN_OR) != is_or)
+            return fail(parser, parser->token->text,
+                        "mixes OR with AND or NOT. Add parentheses, as in (a OR b) AND c.");
+        if (is_or || parser->token->kind == TOKEN_AND) parser->token++;
+        query = evd_search_join(is_or ? EVD_SEARCH_OR : EVD_SEARCH_AND, query, parse_factor(parser, fields),
+                                parser->source.arena);
+    }
+    if (query != NULL && height_of(query) > EVD_SEARCH_QUERY_HEIGHT)
+        return fail(parser, start, "begins a part that is nested too deeply.");
+    return query;
+}
+// NOLINTEND(misc-no-recursion)
+
+const struct evd_search_query *evd_search_query_parse(struct evd_text text, struct evd_arena *arena,
+                                                      struct evd_search_error *ret_error) {
+    struct parser parser = {.source = {.arena = arena}};
+    parser.token = evd_search_tokenize(&parser.source, text);
+    const struct evd_search_query *query = parse_query(&parser, 0);
+    if (parser.token->kind != TOKEN_END) fail(&parser, parser.token->text, "was never opened.");
+    if (parser.source.error.position > 0) {
+        *ret_error = parser.source.error;
+        return NULL;
+    }
+    assert(query != NULL);
+    return query;
+}
