@@ -107,13 +107,15 @@ bench-ranking bench-ranking-scale: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter 
 	@EVIDENCED_BIN=$(abspath $(O)) BENCH_ONLY='$(BENCH_ONLY)' $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) \
 	    $(NODE) $(CLIENT)/ranking_bench.js $(BUILD)/bench/$(@:bench-%=%).json $(RANKING_JOB)
 
-SEARCH_STUDIES ?= 100000
+SEARCH_STUDIES ?= 5000 50000
 
 .PHONY: bench-search
 
-# bench-search: indexing time and search latency in milliseconds; SEARCH_STUDIES=100000 STORE=mongodb
+# bench-search: import, queries, verify and disk use beside Python and FTS5; SEARCH_STUDIES=5000 BENCH_ONLY=query STORE=mongodb
 bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
-	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/search_bench.js $(SEARCH_STUDIES)
+	@mkdir -p $(BUILD)/bench
+	@EVIDENCED_BIN=$(abspath $(O)) BENCH_ONLY='$(BENCH_ONLY)' $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) \
+	    $(NODE) $(CLIENT)/search_bench.js $(BUILD)/bench/search.json $(SEARCH_STUDIES)
 
 .PHONY: bench-dump
 
