@@ -129,7 +129,7 @@ tags:
     description: The caller's identity, erasure and invitations.
   - name: Sign-in
     description: |-
-      Built-in sign-in by links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
+      Built-in sign-in by passwords and links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
       `Origin` header equal to it.
   - name: Reports
     description: The PRISMA 2020 flow, and agreement between reviewers.
@@ -1193,8 +1193,8 @@ paths:
       tags:
         - People
       summary: Erase a name and address
-      description: Users can erase their own, and the operator anyone's. It ends the person's browser sessions. Work and
-        memberships remain under the id.
+      description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, and ends
+        the person's browser sessions. Work and memberships remain under the id.
       parameters:
         - $ref: "#/components/parameters/Investigator"
       responses:
@@ -1626,6 +1626,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -1641,6 +1642,7 @@ paths:
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -1650,6 +1652,7 @@ paths:
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1670,6 +1673,7 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -1677,14 +1681,14 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
-  /v1/projects/{project}/sign-up:
+  /v1/projects/{project}/sign-up/preview:
     post:
-      operationId: signUp
+      operationId: previewInvitation
       tags:
         - Sign-in
-      summary: Accept an invitation with a new account
+      summary: Show whether an invitation can be used
       description: |-
-        Creates an account with the invitation's roles and sets the session cookie. It never signs in to an existing account.
+        Leaves the invitation unused. An unknown secret is `NotFound`.
 
         The body has at most 4 KiB.
       parameters:
@@ -1695,10 +1699,9 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/SignUpRequest"
+              $ref: "#/components/schemas/InvitationPreviewRequest"
             example:
               secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6
-              device: Firefox on Linux
       responses:
         "200":
           description: The receipt of the committed command.
@@ -1710,9 +1713,9 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SignInReceipt"
+                $ref: "#/components/schemas/InvitationPreview"
               example:
-                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                state: pending
         "400":
           $ref: "#/components/responses/Malformed"
         "401":
@@ -1758,7 +1761,7 @@ paths:
           $ref: "#/components/responses/UnavailableToWrite"
         default:
           $ref: "#/components/responses/Transport"
-      x-command: SignUp
+      x-command: PreviewInvitation
       x-capability: nothing
       x-max-bytes: 4096
       x-outcomes:
@@ -1769,6 +1772,108 @@ paths:
         - SizeLimitExceeded
         - Malformed
         - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/sign-up:
+    post:
+      operationId: signUp
+      tags:
+        - Sign-in
+      summary: Accept an invitation with a new account
+      description: |-
+        Creates an account with the invitation's roles and sets the session cookie. A repetition with the same `retrySecret` within an hour gives the same account, and replaces its first session.
+
+        The body has at most 4 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SignUpRequest"
+            example:
+              secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6
+              device: Firefox on Linux
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignInReceipt"
+              example:
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SignUp
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
         - StoreUnavailable
         - StoreFull
         - StoreCorrupt
@@ -1966,13 +2071,217 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/sign-in/password:
+    post:
+      operationId: signInWithPassword
+      tags:
+        - Sign-in
+      summary: Sign in with a password
+      description: |-
+        Sets the session cookie. It is `Refused` with the reason `permission` for a wrong name or password, `admission` after too
+        many of them, and `notYetAvailable` while passwords are off.
+
+        The body has at most 4 KiB.
+      parameters: []
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PasswordSignInRequest"
+            example:
+              signInName: ada
+              password: engine notes on bernoulli
+              device: Firefox on Linux
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignInReceipt"
+              example:
+                investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SignInWithPassword
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/me/sign-in/password:
+    put:
+      operationId: setPassword
+      tags:
+        - Sign-in
+      summary: Set your sign-in name and password
+      description: |-
+        Needs a token of a live session. Replacing a password ends your other sessions and revokes your unused links.
+
+        The body has at most 4 KiB.
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetPasswordRequest"
+            example:
+              signInName: ada
+              password: engine notes on bernoulli
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+              example:
+                sessions: []
+                address: null
+                pendingAddress: null
+                signInName: ada
+                hasPassword: true
+                needsCurrentPassword: true
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetPassword
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/sign-in/token:
     post:
       operationId: createToken
       tags:
         - Sign-in
       summary: Exchange the session cookie for a token
-      description: The only operation that reads the cookie. `Unauthenticated` without a live session.
+      description: The only operation that the cookie authenticates. `Unauthenticated` without a live session.
       parameters: []
       security: []
       responses:
@@ -2508,8 +2817,8 @@ paths:
       tags:
         - Sign-in
       summary: End one of your sessions
-      description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token works
-        until it expires, within about five minutes.
+      description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token can read
+        and review until it expires, within about five minutes, but cannot administer or change the account.
       parameters:
         - $ref: "#/components/parameters/Session"
       responses:
@@ -33676,6 +33985,18 @@ components:
           maxLength: 254
           x-max-bytes: 254
           description: An address that awaits confirmation.
+        signInName:
+          type: string
+          maxLength: 254
+          x-max-bytes: 254
+          description: The name that goes with the password.
+        hasPassword:
+          type: boolean
+          description: Whether a password is set.
+        needsCurrentPassword:
+          type: boolean
+          description: Whether SetPassword needs it. A session from a mailed or recovery link may do without once, in its first
+            hour.
     AcquireLockRequest:
       type: object
       description: The lock to acquire.
@@ -38013,6 +38334,10 @@ components:
         - `unknownRole`: Unknown role.
         - `roleMissing`: At least one role is needed.
         - `weakSecret`: The secret must be a new random (version 4) UUID, other than the Idempotency-Key.
+        - `shortPassword`: A password needs at least 15 characters. A few unrelated words work well.
+        - `passwordIsName`: The password must differ from the sign-in name.
+        - `signInNameTaken`: This sign-in name belongs to an account. If it is yours, sign in to it. Otherwise choose another name.
+        - `namesake`: A member of this project already has this name.
         - `lastAdmin`: A project needs at least one administrator.
         - `unknownForm`: This project has no such form.
         - `malformedIdentifier`: This is not an identifier of that kind.
@@ -38190,6 +38515,10 @@ components:
         - unknownRole
         - roleMissing
         - weakSecret
+        - shortPassword
+        - passwordIsName
+        - signInNameTaken
+        - namesake
         - lastAdmin
         - unknownForm
         - malformedIdentifier
@@ -40905,6 +41234,26 @@ components:
           maxLength: 200
           x-max-bytes: 200
           description: The `cursor` of the next page; null on the last.
+    InvitationPreview:
+      type: object
+      description: Whether an invitation can be used.
+      required:
+        - state
+      properties:
+        state:
+          $ref: "#/components/schemas/InvitationState"
+          description: Its state now.
+    InvitationPreviewRequest:
+      type: object
+      description: An invitation.
+      required:
+        - secret
+      properties:
+        secret:
+          type: string
+          format: uuid
+          description: The secret from the invitation link.
+      additionalProperties: false
     InvitationRequest:
       type: object
       description: A new invitation.
@@ -41012,6 +41361,11 @@ components:
           type: string
           format: uuid
           description: The secret from the invitation link.
+        refuseNamesake:
+          type:
+            - boolean
+            - "null"
+          description: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
       additionalProperties: false
     LeaveClaimRequest:
       type: object
@@ -42455,6 +42809,10 @@ components:
         departure:
           type: boolean
           description: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
+        namesake:
+          type: boolean
+          description: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another
+            member.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -43340,6 +43698,31 @@ components:
         record:
           $ref: "#/components/schemas/StudyRow"
           description: Its bibliographic fields.
+    PasswordSignInRequest:
+      type: object
+      description: A name and its password.
+      required:
+        - signInName
+        - password
+      properties:
+        signInName:
+          type: string
+          maxLength: 254
+          x-max-bytes: 254
+          description: The sign-in name.
+        password:
+          type: string
+          maxLength: 512
+          x-max-bytes: 512
+          description: The password.
+        device:
+          type:
+            - string
+            - "null"
+          maxLength: 80
+          x-max-bytes: 80
+          description: A label for the list of sessions.
+      additionalProperties: false
     PatchDraftRequest:
       type: object
       description: An incremental autosave.
@@ -46981,6 +47364,37 @@ components:
           x-max-bytes: 400
           description: The display name.
       additionalProperties: false
+    SetPasswordRequest:
+      type: object
+      description: A new sign-in name and password.
+      required:
+        - signInName
+        - password
+      properties:
+        signInName:
+          type: string
+          maxLength: 254
+          x-max-bytes: 254
+          description: Unique on the server, ignoring case, accents and spaces.
+        password:
+          type: string
+          maxLength: 512
+          x-max-bytes: 512
+          description: At least 15 characters.
+        currentPassword:
+          type:
+            - string
+            - "null"
+          maxLength: 512
+          x-max-bytes: 512
+          description: Required while GetAccount returns `needsCurrentPassword`.
+        retrySecret:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A new random UUID. Repeating the session's latest change with it succeeds and changes nothing.
+      additionalProperties: false
     SharedQuestion:
       type: object
       description: A question with one answer per reviewer and study across forms.
@@ -47043,6 +47457,38 @@ components:
           maxLength: 80
           x-max-bytes: 80
           description: A label for the list of sessions.
+        name:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The name that colleagues see.
+        signInName:
+          type:
+            - string
+            - "null"
+          maxLength: 254
+          x-max-bytes: 254
+          description: Unique on the server, ignoring case, accents and spaces.
+        password:
+          type:
+            - string
+            - "null"
+          maxLength: 512
+          x-max-bytes: 512
+          description: At least 15 characters. Needs `signInName`.
+        retrySecret:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A new random (version 4) UUID that makes the request safe to repeat. Keep it as secret as a password.
+        refuseNamesake:
+          type:
+            - boolean
+            - "null"
+          description: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
       additionalProperties: false
     SizeLimitExceeded:
       type: object

@@ -183,7 +183,7 @@ static void prepare(void *self) {
     const struct evd_command *command = request->call.command;
     if (!command->anonymous && request->ticket_call == NULL) preparing->refusal = authenticate(request);
     if (!command->anonymous && preparing->refusal == NULL) preparing->refusal = admit(request);
-    if (command->uses_sign_in && preparing->refusal == NULL) preparing->refusal = evd_edge_take_sign_in(request);
+    if (preparing->refusal == NULL) preparing->refusal = evd_edge_take_sign_in(request);
     /* Waiters have their own limit. Counted here, they would keep their caller from using or releasing the lock. */
     if (request->call.command->scope == EVD_WRITES_LOCKS) evd_edge_leave(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take(request);

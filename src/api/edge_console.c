@@ -119,12 +119,13 @@ static char *make_policy(const struct evd_config *config, const char *issuer) {
 }
 
 static struct content make_settings(const struct evd_config *config, const char *issuer) {
-    json_t *settings = json_pack("{sssssssssbsb}", "issuer", issuer, "clientId",
+    json_t *settings = json_pack("{sssssssssbsbsb}", "issuer", issuer, "clientId",
                                  evd_config_text(config, EVD_CONFIG_CONSOLE_CLIENT_ID).bytes, "scope",
                                  evd_config_text(config, EVD_CONFIG_CONSOLE_SCOPE).bytes, "parameters",
                                  evd_config_text(config, EVD_CONFIG_CONSOLE_AUTH_PARAMETERS).bytes, "links",
                                  evd_config_text(config, EVD_CONFIG_SIGN_IN_URL).size_bytes > 0, "mail",
-                                 evd_config_text(config, EVD_CONFIG_SMTP_SERVER).size_bytes > 0);
+                                 evd_config_text(config, EVD_CONFIG_SMTP_SERVER).size_bytes > 0, "passwords",
+                                 evd_text_equal(evd_config_text(config, EVD_CONFIG_PASSWORDS), EVD_TEXT("on")));
     struct content content = {.size_bytes = json_dumpb(settings, NULL, 0, JSON_COMPACT)};
     if (content.size_bytes > 0) content.bytes = malloc(content.size_bytes);
     if (content.bytes != NULL) (void)json_dumpb(settings, content.bytes, content.size_bytes, JSON_COMPACT);

@@ -174,7 +174,7 @@ struct evd_edge_reply *evd_edge_console_page(struct evd_edge_request *request);
 /** The keyring that verifies the request's token: built-in sign-in's, or the configured one. */
 struct evd_keyring *evd_edge_keyring(const struct evd_edge_request *request);
 
-/** Prepares a command that `uses_sign_in`, and admits an anonymous one. NULL, or the refusal. */
+/** Fills call->sign_in as far as the command needs it, and admits an anonymous one. NULL, or the refusal. */
 struct evd_edge_reply *evd_edge_take_sign_in(struct evd_edge_request *request);
 
 /** The response to such a command, with its cookie. Queues its mail. */

@@ -71,7 +71,7 @@ static struct evd_edge_reply *admit_anonymous(struct evd_edge_request *request) 
                                        EVD_TEXT_ARG(origin)));
         return evd_edge_problem(request, &outcome, 0);
     }
-    bool uses_cookie = call->command->request == NULL; /* the others carry a link or an address */
+    bool uses_cookie = call->command->request == NULL; /* the others carry a link, a password or an address */
     evd_uuid client = client_of(request);
     const struct evd_text part = evd_uuid_part(&client);
     if (!evd_limiter_spend(edge->addresses, uses_cookie ? &token_limits : &link_limits,
@@ -79,21 +79,29 @@ static struct evd_edge_reply *admit_anonymous(struct evd_edge_request *request) 
                            evd_clock_monotonic_us(edge->options.clock)))
         return evd_edge_refuse(request, EVD_BUSY,
                                EVD_TEXT("Too many sign-in requests came from this address; please try again shortly."));
-    if (uses_cookie) call->sign_in.cookie = cookie_of(request);
+    call->sign_in.cookie = cookie_of(request);
+    call->sign_in.client = client;
     return NULL;
+}
+
+/* Whatever administers a project or changes a person. Review work is spared the extra read. */
+static bool needs_live_session(const struct evd_command *command) {
+    if (command->anonymous) return false;
+    return command->uses_sign_in || command->scope == EVD_WRITES_DEFINITIONS || command->needs == EVD_CAN_ADMINISTER;
 }
 
 struct evd_edge_reply *evd_edge_take_sign_in(struct evd_edge_request *request) {
     const struct evd_edge_sign_in *sign_in = atomic_load(&request->edge->sign_in);
     struct evd_call *call = &request->call;
+    if (needs_live_session(call->command) && has_own_token(request))
+        call->sign_in.session = evd_token_profile(request->token, call->arena).session;
+    if (!call->command->uses_sign_in) return NULL;
     if (sign_in == NULL)
         return evd_edge_refuse(request, EVD_NOT_FOUND,
                                EVD_TEXT("Built-in sign-in is off. The option sign-in-url turns it on."));
     call->sign_in.service = &sign_in->service;
     call->sends_mail = request->edge->options.sends_mail;
-    if (call->command->anonymous) return admit_anonymous(request);
-    if (has_own_token(request)) call->sign_in.session = evd_token_profile(request->token, call->arena).session;
-    return NULL;
+    return call->command->anonymous ? admit_anonymous(request) : NULL;
 }
 
 struct evd_edge_reply *evd_edge_sign_in_reply(struct evd_edge_request *request) {

@@ -86,9 +86,15 @@ static enum evd_ctl_exit become_daemon(struct evd_ctl *ctl, const char *const *a
                         strerrordesc_np(errno));
 }
 
+/* The daemon's last argument, or NULL. */
+static const char *passwords_flag(const struct evd_ctl *ctl) {
+    return evd_ctl_has(ctl, EVD_CTL_OPTION_CLEAR_PASSWORDS) ? "--restored-passwords=clear" : NULL;
+}
+
 static enum evd_ctl_exit restore(struct evd_ctl *ctl) {
     const char *const arguments[] = {
-        "evidenced", "--restore", ctl->operands[0], "--data", evd_ctl_value(ctl, EVD_CTL_OPTION_DATA), NULL};
+        "evidenced",         "--restore", ctl->operands[0], "--data", evd_ctl_value(ctl, EVD_CTL_OPTION_DATA),
+        passwords_flag(ctl), NULL};
     return become_daemon(ctl, arguments);
 }
 
@@ -98,7 +104,7 @@ const struct evd_ctl_verb evd_ctl_verb_restore = {
     .operand = EVD_CTL_OPERAND_DIRECTORY,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_TAKES(DATA),
+    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CLEAR_PASSWORDS),
     .needs = EVD_CTL_TAKES(DATA),
     .summary = "Restore a backup into a data directory that has no store, and check that it opens.",
     .details = "Runs evidenced --restore BACKUP --data DIRECTORY. The daemon then verifies each project before it "
@@ -129,12 +135,14 @@ static enum evd_ctl_exit run_on_store(struct evd_ctl *ctl, const char *mode, con
     const char *const flags[][2] = {{"--store", store},
                                     {"--data", evd_ctl_value(ctl, EVD_CTL_OPTION_DATA)},
                                     {"--config", evd_ctl_value(ctl, EVD_CTL_OPTION_CONFIG)}};
-    const char *arguments[3 + sizeof flags / sizeof **flags] = {"evidenced", mode};
-    for (size_t i = 0, count = 2; i < sizeof flags / sizeof *flags; i++) {
+    const char *arguments[4 + sizeof flags / sizeof **flags] = {"evidenced", mode};
+    size_t count = 2;
+    for (size_t i = 0; i < sizeof flags / sizeof *flags; i++) {
         if (flags[i][1] == NULL) continue;
         arguments[count++] = flags[i][0];
         arguments[count++] = flags[i][1];
     }
+    arguments[count] = passwords_flag(ctl);
     return become_daemon(ctl, arguments);
 }
 
@@ -145,7 +153,7 @@ static enum evd_ctl_exit store_restored(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_store_restored = {
     .name = "store restored",
     .operands = "",
-    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CONFIG),
+    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CONFIG) | EVD_CTL_TAKES(CLEAR_PASSWORDS),
     .summary = "Record that the store was restored from a disk snapshot or by another tool.",
     .details = "Runs evidenced --record-restore. Run it before starting any daemon on the restored store. Each project "
                "is then read-only until it passes the integrity check.",

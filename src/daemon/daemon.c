@@ -277,6 +277,7 @@ static void close_all(struct evd_daemon *daemon) {
     evd_spool_close(daemon->spool);
     evd_daemon_close_checker(daemon);
     evd_mailer_close(daemon->mailer);
+    evd_daemon_close_sign_in(daemon); /* its hasher posts to the runtime */
     evd_driver_finish(daemon->driver);
     evd_daemon_close_ranker(daemon);
     evd_daemon_leave(daemon); /* the last look may still show that somebody left operations to this one */
@@ -284,7 +285,6 @@ static void close_all(struct evd_daemon *daemon) {
     evd_runtime_close(daemon->runtime);
     if (daemon->store != NULL) evd_store_close(daemon->store);
     evd_edge_free(daemon->edge);
-    evd_daemon_close_sign_in(daemon);
     evd_console_close(daemon->console);
     evd_operations_free(daemon->operations);
     evd_provider_close(daemon->provider);

@@ -36,6 +36,23 @@ static bool run(struct evd_runtime *runtime, const struct evd_command *command, 
                                              command->name, evd_outcome_entry_of(code)->detail);
 }
 
+static struct evd_restore restore_of(const struct evd_config *config, enum evd_restore_reason reason) {
+    struct evd_text passwords = evd_config_text(config, EVD_CONFIG_RESTORED_PASSWORDS);
+    return (struct evd_restore){.id = evd_uuid_random(evd_random_system()),
+                                .reason = reason,
+                                .clears_passwords = evd_text_equal(passwords, EVD_TEXT("clear"))};
+}
+
+static void append_password_note(const struct evd_restore *restore, char message[EVD_DAEMON_ERROR_BYTES]) {
+    size_t size_bytes = strlen(message);
+    if (!restore->has_accounts) return;
+    (void)snprintf(message + size_bytes, EVD_DAEMON_ERROR_BYTES - size_bytes, "%s%s", size_bytes > 0 ? " " : "",
+                   restore->clears_passwords
+                       ? "All passwords were cleared: people need a sign-in link."
+                       : "The backup's passwords work again, even those changed since. To clear them, run `evidencectl "
+                         "store restored --clear-passwords` while no daemon runs.");
+}
+
 static bool record_restore(struct evd_runtime *runtime, struct evd_restore *restore, char *ret_error) {
     struct evd_check_page page = {0};
     do {
@@ -47,7 +64,7 @@ static bool record_restore(struct evd_runtime *runtime, struct evd_restore *rest
     return run(runtime, &evd_replace_sign_in_key, evd_uuid_nil(), restore, ret_error);
 }
 
-static bool record_in_embedded(const char *directory, enum evd_restore_reason reason, char *ret_error) {
+static bool record_in_embedded(const char *directory, struct evd_restore *restore, char *ret_error) {
     const struct evd_embedded_options options = {.directory = directory,
                                                  .catalogue = evd_catalogue_stored(),
                                                  .clock = evd_clock_system(),
@@ -55,8 +72,7 @@ static bool record_in_embedded(const char *directory, enum evd_restore_reason re
     struct evd_store *store = evd_embedded_open(&options, ret_error);
     if (store == NULL) return false;
     struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
-    bool recorded =
-        record_restore(runtime, &(struct evd_restore){evd_uuid_random(evd_random_system()), reason}, ret_error);
+    bool recorded = record_restore(runtime, restore, ret_error);
     evd_runtime_close(runtime);
     evd_store_close(store);
     return recorded;
@@ -65,21 +81,22 @@ static bool record_in_embedded(const char *directory, enum evd_restore_reason re
 /* The new fingerprint is the restore's id and is stored last, so concurrent and interrupted starts record it once. */
 static bool update_origin(struct evd_runtime *runtime, evd_uuid fingerprint, struct evd_restore *restore,
                           char *ret_error) {
-    struct evd_restore detected = {fingerprint, EVD_RESTORE_DETECTED};
+    bool is_declared = restore->reason != EVD_RESTORE_DETECTED;
     struct evd_store_origin origin = {0};
     if (!run(runtime, &evd_get_origin, evd_uuid_nil(), &origin, ret_error)) return false;
     if (origin.is_moving)
         return evd_daemon_fail(ret_error,
                                "A move into this database is unfinished. Run `evidencectl store move` again.");
-    if (restore == NULL && evd_uuid_equal(origin.fingerprint, fingerprint)) return true;
-    if (restore == NULL && !evd_uuid_is_nil(origin.fingerprint)) restore = &detected;
+    if (!is_declared && evd_uuid_equal(origin.fingerprint, fingerprint)) return true;
+    bool is_restored = is_declared || !evd_uuid_is_nil(origin.fingerprint);
+    if (!is_declared) restore->id = fingerprint;
     origin.fingerprint = fingerprint;
-    return (restore == NULL || record_restore(runtime, restore, ret_error)) &&
+    return (!is_restored || record_restore(runtime, restore, ret_error)) &&
            run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
 }
 
-/* declared NULL: only if one is detected. */
-static bool record_in_mongodb(struct evd_store *store, struct evd_restore *declared, char *ret_error) {
+/* With the reason EVD_RESTORE_DETECTED: only if one is. */
+static bool record_in_mongodb(struct evd_store *store, struct evd_restore *restore, char *ret_error) {
     evd_uuid fingerprint;
     if (evd_mongo_collection_uuid(store, EVD_IN_STORE_ORIGIN, &fingerprint).status != EVD_STORE_OK) {
         char complaint[EVD_STORE_COMPLAINT_BYTES];
@@ -87,13 +104,13 @@ static bool record_in_mongodb(struct evd_store *store, struct evd_restore *decla
         return evd_daemon_fail(ret_error, "Cannot list the MongoDB collections: %s.", complaint);
     }
     struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
-    bool recorded = update_origin(runtime, fingerprint, declared, ret_error);
+    bool recorded = update_origin(runtime, fingerprint, restore, ret_error);
     evd_runtime_close(runtime);
     return recorded;
 }
 
 /* It gets its name when it is whole: a daemon that starts after a crash must not take half of it. */
-static int restore(const char *data, const char *from, char *ret_error) {
+static int restore(const struct evd_config *config, const char *data, const char *from, char *ret_error) {
     char said[EVD_EMBEDDED_ERROR_BYTES] = "", checked[EVD_EMBEDDED_ERROR_BYTES], target[PATH_BYTES], parts[PATH_BYTES];
     const struct evd_embedded_options options = {
         .directory = parts, .catalogue = evd_catalogue_stored(), .clock = evd_clock_system()};
@@ -104,10 +121,12 @@ static int restore(const char *data, const char *from, char *ret_error) {
         return failed(ret_error, target, "there is a store already; restore into an empty directory");
     if (!evd_embedded_check_backup(from, checked)) return failed(ret_error, from, checked);
     if (!evd_embedded_restore(&options, from, said)) return failed(ret_error, from, said);
-    if (!record_in_embedded(parts, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG, ret_error)) return 1;
+    struct evd_restore restored = restore_of(config, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG);
+    if (!record_in_embedded(parts, &restored, ret_error)) return 1;
     if (rename(parts, target) != 0 || !evd_directory_sync(data)) return failed(ret_error, target, strerror(errno));
     (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.480s%s%.260s", said,
                    said[0] != '\0' && checked[0] != '\0' ? " " : "", checked);
+    append_password_note(&restored, ret_error);
     return 0;
 }
 
@@ -118,14 +137,14 @@ int evd_daemon_restore(const struct evd_config *config, char ret_error[EVD_DAEMO
     if (strlen(data) > PATH_BYTES - sizeof "/store.restoring") return failed(ret_error, data, "the path is too long");
     int held = evd_daemon_hold_data(data, ret_error);
     if (held < 0) return 1;
-    int status = restore(data, evd_config_restore_from(config).bytes, ret_error);
+    int status = restore(config, data, evd_config_restore_from(config).bytes, ret_error);
     (void)close(held);
     return status;
 }
 
 int evd_daemon_record_restore(const struct evd_config *config, const struct evd_config_input *input,
                               char ret_error[EVD_DAEMON_ERROR_BYTES]) {
-    struct evd_restore declared = {evd_uuid_random(evd_random_system()), EVD_RESTORE_DECLARED};
+    struct evd_restore declared = restore_of(config, EVD_RESTORE_DECLARED);
     char directory[PATH_BYTES];
     bool recorded;
     (void)snprintf(directory, sizeof directory, "%s/store", evd_config_text(config, EVD_CONFIG_DATA).bytes);
@@ -135,15 +154,25 @@ int evd_daemon_record_restore(const struct evd_config *config, const struct evd_
         evd_store_close(store);
     } else {
         if (access(directory, F_OK) != 0) return failed(ret_error, directory, strerrordesc_np(errno));
-        recorded = record_in_embedded(directory, declared.reason, ret_error);
+        recorded = record_in_embedded(directory, &declared, ret_error);
     }
     if (recorded) (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "The restore was recorded. Start the daemon.");
+    if (recorded) append_password_note(&declared, ret_error);
     return recorded ? 0 : 1;
 }
 
+static bool detect_restore(const struct evd_daemon *daemon, char *ret_error) {
+    struct evd_restore detected = restore_of(daemon->config, EVD_RESTORE_DETECTED);
+    char note[EVD_DAEMON_ERROR_BYTES] = "";
+    if (!record_in_mongodb(daemon->store, &detected, ret_error)) return false;
+    append_password_note(&detected, note);
+    const struct evd_log_field field = EVD_LOG_FIELD_TEXT("detail", evd_text_from(note));
+    if (detected.has_accounts) evd_log_event(daemon->log, EVD_LOG_WARN, "accounts-restored", &field, 1);
+    return true;
+}
+
 bool evd_daemon_check_origin(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
-    if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_MONGODB)
-        return record_in_mongodb(daemon->store, NULL, ret_error);
+    if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_MONGODB) return detect_restore(daemon, ret_error);
     return faccessat(daemon->data, EVD_MOVED_MARKER, F_OK, 0) != 0 ||
            evd_daemon_fail(ret_error, "This store was moved to MongoDB: set `store` to its URI. To go back and lose "
                                       "all work since the move, delete " EVD_MOVED_MARKER " in the data directory.");

@@ -6,6 +6,7 @@
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/domain/people/account.h"
 #include "evidenced/effects/mailer.h"
+#include "evidenced/effects/password_hasher.h"
 
 #include <inttypes.h>
 #include <pthread.h>
@@ -165,6 +166,11 @@ bool evd_daemon_open_sign_in(struct evd_daemon *daemon, char ret_error[EVD_DAEMO
     sign_in->edge.service =
         (struct evd_sign_in_service){.origin = origin, .mint = mint, .send = enqueue, .self = sign_in};
     if (!open_key(sign_in, ret_error)) return false;
+    if (evd_text_equal(evd_config_text(daemon->config, EVD_CONFIG_PASSWORDS), EVD_TEXT("on"))) {
+        sign_in->edge.service.hasher = evd_password_hasher_open();
+        if (sign_in->edge.service.hasher == NULL)
+            return evd_daemon_fail(ret_error, "The thread that hashes passwords cannot start.");
+    }
     evd_edge_offer_sign_in(daemon->edge, &sign_in->edge);
     return true;
 }
@@ -172,6 +178,7 @@ bool evd_daemon_open_sign_in(struct evd_daemon *daemon, char ret_error[EVD_DAEMO
 void evd_daemon_close_sign_in(struct evd_daemon *daemon) {
     struct evd_daemon_sign_in *sign_in = daemon->sign_in;
     if (sign_in == NULL) return;
+    evd_password_hasher_close(sign_in->edge.service.hasher);
     evd_keyring_free(sign_in->edge.keyring);
     evd_mint_key_close(sign_in->edge.key);
     (void)pthread_mutex_destroy(&sign_in->mutex);

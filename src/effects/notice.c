@@ -127,6 +127,14 @@ void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, 
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
+void evd_notify_namesake(struct evd_call *call) {
+    struct evd_intent intent =
+        intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = call->caller});
+    intent.content->is_namesake = true;
+    intent.except = call->caller;
+    notify_roles(call, intent, EVD_CAN_ADMINISTER);
+}
+
 void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *operation) {
     struct evd_intent intent =
         intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_STALLED, .subject = operation->base.id});

@@ -8,6 +8,7 @@
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/stamp.h"
+#include "evidenced/domain/people/account.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
@@ -71,7 +72,8 @@ void evd_attempt_want_admission(struct evd_call *call) {
         EVD_WANT(call, COMMAND_LEDGER, reads->ledger_id, &reads->ledger);
     }
     evd_restore_gate_want(call);
-    if (!evd_uuid_is_nil(call->personal_token)) EVD_WANT(call, ACCOUNT, call->caller, &reads->account);
+    if (!evd_uuid_is_nil(call->personal_token) || !evd_uuid_is_nil(call->sign_in.session))
+        EVD_WANT(call, ACCOUNT, call->caller, &reads->account);
     if (needs_no_membership(call->command)) return;
     if (acts_as_operator(call))
         EVD_WANT(call, PROJECT, call->ids.project, &reads->project);
@@ -98,6 +100,11 @@ void evd_attempt_admit(struct evd_call *call) {
                    (acts_as_operator(call) ? reads->project != NULL : evd_authority_is_member(reads->membership));
     if (!belongs) evd_attempt_settle(call, evd_outcome_of(EVD_NOT_FOUND));
     if (reads->ledger != NULL) replay(call, reads->ledger);
+    if (!evd_uuid_is_nil(call->sign_in.session) &&
+        !evd_account_has_session(reads->account, call->sign_in.session, call->now_ms))
+        evd_attempt_settle(call,
+                           evd_refused(EVD_REASON_PERMISSION,
+                                       EVD_TEXT("This browser was signed out. Reload the page and sign in again.")));
 }
 
 static const struct evd_study *lane_study(const struct evd_call *call, size_t lane) {
@@ -385,6 +392,7 @@ void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
 static bool attempt_guarded(struct evd_call *call) {
     jmp_buf escape;
     call->parts.more = false;
+    call->parts.pause = NULL;
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)
         call->parts.arenas[i].escape = &escape;
     call->conflicted = false; /* in the call and not in this frame, which a jump may leave stale */

@@ -101,8 +101,10 @@ static struct evd_text request_of(struct evd_call *call) {
     evd_buffer_init(&json, evd_call_arena(call), EVD_KIB);
     evd_buffer_init(&omitted, evd_call_arena(call), EVD_KIB);
     evd_buffer_add_byte(&json, '{');
+    /* A request without a token consists of credentials and personal data. */
     for (size_t i = 0; type != NULL && i < type->field_count; i++)
-        if (!add_member(&type->fields[i], call->request, &json)) add_omitted(&omitted, type->fields[i].key);
+        if (call->command->anonymous || !add_member(&type->fields[i], call->request, &json))
+            add_omitted(&omitted, type->fields[i].key);
     add_query(call, &json, &omitted);
     add_file(colleagues_file(call), &json);
     struct evd_text names = evd_buffer_text(&omitted);

@@ -85,7 +85,7 @@ struct evd_reads {
     const struct evd_command_ledger *ledger;
     const struct evd_project *project;
     const struct evd_project_check *check;
-    const struct evd_account *account; /* of a caller with a personal token */
+    const struct evd_account *account; /* of a caller with a personal token or a session to check */
     evd_uuid ledger_id;
 };
 

@@ -225,7 +225,8 @@ static void leave_registry(struct evd_runtime *runtime, struct evd_call *call) {
 }
 
 /* Goes to the back of the queue, so that other calls run in between. */
-static void post_next_part(struct evd_runtime *runtime, struct evd_call *call) {
+void evd_call_resume(struct evd_call *call) {
+    struct evd_runtime *runtime = call->runtime;
     call->parts.committed++;
     call->is_step = call->command->commit == EVD_COMMIT_READ;
     call->long_read.is_needed = false;
@@ -274,7 +275,7 @@ static void run_admitted(struct evd_runtime *runtime, struct evd_call *call) {
     else if (again)
         retry(runtime, call);
     else if (call->parts.more && call->outcome.code == EVD_OK)
-        post_next_part(runtime, call);
+        (call->parts.pause != NULL ? call->parts.pause : evd_call_resume)(call);
     else
         finish(runtime, call);
 }

@@ -1,10 +1,12 @@
-/* A member's confirmed sign-in address must lead back to them, or their links would not be sent. */
-#include "evidenced/domain/people/account.h"
+/* A member's sign-in name and confirmed address must lead back to them, or they could not sign in. */
+#include "evidenced/domain/people/password.h"
 #include "verify/verify.h"
 
 struct member {
     const struct evd_person *person;
     const struct evd_address_owner *owner;
+    const struct evd_account *account;
+    const struct evd_name_owner *name_owner;
 };
 
 static evd_uuid owner_id(const struct member *member) {
@@ -14,11 +16,26 @@ static evd_uuid owner_id(const struct member *member) {
 static void accounts_read(struct evd_call *call, struct evd_verification *verification) {
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_memberships, call->page.limit);
     struct member *members = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct member, page->count);
-    for (size_t i = 0; i < page->count; i++)
-        EVD_WANT(call, PERSON, ((const struct evd_membership *)page->records[i])->investigator, &members[i].person);
+    for (size_t i = 0; i < page->count; i++) {
+        const struct evd_membership *membership = page->records[i];
+        EVD_WANT(call, PERSON, membership->investigator, &members[i].person);
+        EVD_WANT(call, ACCOUNT, membership->investigator, &members[i].account);
+    }
     evd_reader_fetch(call);
-    for (size_t i = 0; i < page->count; i++)
+    for (size_t i = 0; i < page->count; i++) {
         EVD_WANT(call, ADDRESS_OWNER, owner_id(&members[i]), &members[i].owner);
+        if (members[i].account == NULL) continue;
+        EVD_WANT(call, NAME_OWNER, evd_person_name_key(members[i].account->sign_in_name, evd_call_arena(call)),
+                 &members[i].name_owner);
+    }
+}
+
+static void check_name(struct evd_call *call, const struct member *member) {
+    if (member->account == NULL || member->account->sign_in_name.size_bytes == 0) return;
+    if (member->name_owner != NULL && evd_uuid_equal(member->name_owner->investigator, member->account->base.id))
+        return;
+    evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_ACCOUNT, member->account->base.id,
+                    EVD_TEXT("a sign-in name that leads to this account"), EVD_TEXT("one that does not"));
 }
 
 /* A finding names the person only: the other record's id is a hash of the address. */
@@ -34,6 +51,7 @@ static void accounts_check(struct evd_call *call, struct evd_verification *verif
             evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_PERSON, membership->investigator,
                             EVD_TEXT("a sign-in address that leads to this person"),
                             evd_text_from(owner == NULL ? "one that leads to nobody" : "one that leads to another"));
+        check_name(call, &members[i]);
         evd_verify_pass(verification, &position, 1, membership->base.id);
     }
     evd_verify_page_done(verification, page);

@@ -58,7 +58,7 @@ static enum evd_outcome_code save(unsigned reviewer) {
 }
 
 static void record_restore(unsigned number) {
-    struct evd_restore restore = {command_id(number), EVD_RESTORE_BACKUP};
+    struct evd_restore restore = {.id = command_id(number), .reason = EVD_RESTORE_BACKUP};
     ck_assert_int_eq(run(&evd_record_restore, &restore), EVD_OK);
 }
 

@@ -7,6 +7,7 @@
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/domain/people/account.h"
 #include "evidenced/effects/host.h"
+#include "evidenced/effects/password_hasher.h"
 #include "evidenced/effects/sign_in.h"
 #include "evidenced/records/keys.h"
 
@@ -32,7 +33,27 @@ static struct evd_text mint(void *self, const struct evd_token_grant *grant, str
     return evd_text_copy(arena, EVD_TEXT("token"));
 }
 
-static const struct evd_sign_in_service service = {.origin = EVD_TEXT_INIT("https://reviews.test"), .mint = mint};
+/* Replaces the hasher at link time: a real hash for each failed allocation would take minutes. */
+struct evd_password_hasher {
+    unsigned jobs;
+};
+
+bool evd_password_hasher_is_busy(struct evd_password_hasher *hasher) {
+    (void)hasher;
+    return false;
+}
+
+void evd_password_hasher_submit(struct evd_password_hasher *hasher, struct evd_password_job *job) {
+    bool is_right = job->guess.bytes == NULL || evd_text_equal(job->guess, evd_text_from(job->stored_hash));
+    hasher->jobs++;
+    job->result = is_right ? EVD_PASSWORD_ACCEPTED : EVD_PASSWORD_WRONG;
+    if (job->chosen.bytes != NULL) memcpy(job->new_hash, job->chosen.bytes, job->chosen.size_bytes);
+    job->done(job->owner);
+}
+
+static struct evd_password_hasher fake_hasher;
+static const struct evd_sign_in_service service = {
+    .hasher = &fake_hasher, .origin = EVD_TEXT_INIT("https://reviews.test"), .mint = mint};
 
 static struct evd_host_status host_status(const void *self) {
     (void)self;
@@ -49,8 +70,9 @@ static const struct evd_host host = {.status = host_status, .issue_token = issue
 static struct asked *prepare(const struct browser *browser, const struct evd_command *command, const char *body) {
     struct asked *asked = asked_new(&house, command, ids, browser->id, evd_uuid_nil(), body);
     struct evd_call *call = asked_call(asked);
-    call->sign_in = (struct evd_call_sign_in){
-        .service = &service, .cookie = evd_text_from(browser->cookie), .session = browser->session};
+    call->sign_in = (struct evd_call_sign_in){.service = &service,
+                                              .cookie = evd_text_from(browser->cookie),
+                                              .session = command->anonymous ? evd_uuid_nil() : browser->session};
     call->is_operator = browser->is_operator;
     call->sends_mail = true;
     call->sign_in.host = &host;
@@ -75,6 +97,10 @@ static enum evd_outcome_code run(struct browser *browser, const struct evd_comma
         if (done && call->sign_in.new_cookie.size_bytes > 0)
             (void)snprintf(browser->cookie, TEXT_BYTES, EVD_TEXT_FMT, EVD_TEXT_ARG(call->sign_in.new_cookie));
         if (done && call->sign_in.mail != NULL) mailed = *call->sign_in.mail;
+        if (call->parts.committed > 0 && ((const struct evd_password_job *)call->parts.state)->guess.bytes != NULL) {
+            landed++; /* the guess was counted */
+            evd_test_clock_advance(&house.clock, 6 * MINUTE_MS);
+        }
         call->attempt_arena.fail_at = 0;
         reply_done(&last);
         last = asked_end(asked);
@@ -237,20 +263,55 @@ START_TEST(revoking_does_not_lift_the_limit_on_confirmation_mail_but_time_does) 
 }
 END_TEST
 
+#define CREDENTIALS "\"signInName\":\"ada\",\"password\":\"a few unrelated words\""
+
+START_TEST(a_recovery_link_replaces_a_password_once_and_within_an_hour) {
+    struct browser ada = begin();
+    ck_assert_int_eq(run(&ada, &evd_command_set_password, 10, "{" CREDENTIALS "}"), EVD_OK);
+    ada = signed_in(link_by(&control));
+    ck_assert_int_eq(run(&ada, &evd_command_set_password, 9, "{" CREDENTIALS "}"), EVD_OK);
+    ck_assert(json_is_true(json_object_get(last.body, "needsCurrentPassword")));
+    ada = signed_in(link_by(&control));
+    evd_test_clock_advance(&house.clock, 60 * MINUTE_MS);
+    ck_assert_int_eq(run(&ada, &evd_command_set_password, 0, "{" CREDENTIALS "}"), EVD_REFUSED);
+    ck_assert_int_eq(
+        run(&ada, &evd_command_set_password, 13, "{" CREDENTIALS ",\"currentPassword\":\"a few unrelated words\"}"),
+        EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_sign_in_with_password, 13, "{" CREDENTIALS "}"), EVD_OK);
+    end();
+}
+END_TEST
+
+START_TEST(an_unknown_name_is_hashed_too) {
+    struct browser ada = begin();
+    unsigned jobs = fake_hasher.jobs;
+    ck_assert_int_eq(run(&ada, &evd_command_sign_in_with_password, 0, "{" CREDENTIALS "}"), EVD_REFUSED);
+    ck_assert_uint_gt(fake_hasher.jobs, jobs);
+    end();
+}
+END_TEST
+
 START_TEST(an_invitation_signs_up_until_it_expires) {
     struct browser bob = begin();
     char body[TEXT_BYTES];
-    struct body links[2];
+    struct body links[3];
     house_furnish(&house, 1, 1);
     ids.project = house.project;
-    for (unsigned i = 0; i < 2; i++) {
+    for (unsigned i = 0; i < 3; i++) {
         (void)snprintf(body, sizeof body, "/0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b%u", i);
         links[i] = secret_of(body);
         (void)snprintf(body, sizeof body, "{\"roles\":[\"reviewer\"],%.100s", links[i].text + 1);
         reply_done(&last);
         last = ask_ok(&house, &evd_command_create_invitation, ids, house.admin, command_id(900 + i), body);
     }
-    ck_assert_int_eq(run(&bob, &evd_command_sign_up, 15, links[0].text), EVD_OK);
+    ck_assert_int_eq(run(&bob, &evd_command_preview_invitation, 3, links[0].text), EVD_OK);
+    ck_assert_int_eq(run(&bob, &evd_command_sign_up, 16, links[0].text), EVD_OK);
+    (void)snprintf(body, sizeof body,
+                   "{" CREDENTIALS ",\"name\":\"Bob\",\"retrySecret\":\"6f1d2c3b-5a49-4e87-9c06-b5a4d3e2f100\",%.100s",
+                   links[2].text + 1);
+    ck_assert_int_eq(run(&bob, &evd_command_sign_up, 32, body), EVD_OK);
+    evd_test_clock_advance(&house.clock, 60 * MINUTE_MS);
+    ck_assert_int_eq(run(&bob, &evd_command_sign_up, 0, body), EVD_REFUSED); /* too late to repeat */
     evd_test_clock_advance(&house.clock, 7 * DAY_MS);
     ck_assert_int_eq(run(&bob, &evd_command_sign_up, 0, links[1].text), EVD_REFUSED);
     end();
@@ -263,8 +324,11 @@ START_TEST(verify_finds_a_sign_in_address_that_leads_to_nobody) {
     house_furnish(&house, 1, 1);
     damaged.base.id = house.admin;
     BEHIND_INSERT(&house, person, &damaged);
+    struct evd_account account = {.base.id = house.admin, .sign_in_name = EVD_TEXT("ada")};
+    BEHIND_INSERT(&house, account, &account);
     struct streamed report = ask_streamed(&house, &evd_command_verify_project, session_ids(&house), house.admin, 3);
     ck_assert_ptr_nonnull(strstr(report.bytes, "one that leads to nobody"));
+    ck_assert_ptr_nonnull(strstr(report.bytes, "a sign-in name that leads"));
     streamed_done(&report);
     end();
 }
@@ -272,6 +336,7 @@ END_TEST
 
 EVD_TEST_MAIN("commands: built-in sign-in", links_expire, a_session_ends_after_90_idle_days_or_a_year,
               a_recovery_link_lasts_a_day_and_sign_out_ends_sessions, a_personal_token_expires_and_frees_its_name,
+              a_recovery_link_replaces_a_password_once_and_within_an_hour, an_unknown_name_is_hashed_too,
               the_21st_session_replaces_the_least_recently_used,
               revoking_does_not_lift_the_limit_on_confirmation_mail_but_time_does,
               an_invitation_signs_up_until_it_expires, verify_finds_a_sign_in_address_that_leads_to_nobody)

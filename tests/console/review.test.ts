@@ -6,6 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { ctl } from '../http/support/integrity.js';
 import { attach, audit, card, click, download, faults, launch, newProfile, picture, question, sees, skip, textbox, visit } from './browser.js';
+import { fillCredentials } from './joining.js';
 import { press, tabTo, typeInto, voteByKeys } from './keyboard.js';
 import { unfoldExports } from './exports.js';
 import { searches } from './searches.js';
@@ -61,6 +62,7 @@ async function invite(lead: Page): Promise<Page> {
   await page.goto(await lead.getByLabel('Invitation link').inputValue());
   await look(lead, 'team');
   await page.getByLabel('Your name').fill('Ben');
+  await fillCredentials(page, 'ben');
   await click(page, 'Join the project');
   await sees(page, 'Screen studies');
   return page;

@@ -11,8 +11,8 @@ let browser: Browser;
 before(async () => { if (!skip) browser = await launch(); });
 after(() => browser?.close());
 
-test('the owner invites a colleague, who adds a device and ends its session', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' });
+test('without passwords, the owner invites a colleague, who adds a device and ends its session', { skip }, async t => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback', passwords: 'off' });
   t.after(() => daemon.done());
   const [ada, ben, phone] = [await newProfile(browser), await newProfile(browser), await newProfile(browser)];
   const first = ctl(['sign-in-link', '--control', daemon.control]).trim();

@@ -61,7 +61,7 @@ test('each kind of caller on each route', async context => {
     ['a provider\'s user', using(review.admin.token), [404, 404, 404, 404, 404, 404, 200, 409, 404]],
     ['a project\'s administrator', using(bob.token), [404, 404, 404, 404, 404, 404, 200, 200, 404]],
     ['a former server administrator', using(demoted.token), [404, 404, 404, 404, 404, 404, 200, 404, 404]],
-    ['an ended session', using(ended.token), [409, 409, 409, 409, 409, 404, 200, 409, 404]],
+    ['an ended session', using(ended.token), [409, 409, 409, 409, 409, 409, 409, 409, 409]],
     ['a personal token', using(adas.token), [409, 409, 409, 409, 409, 409, 409, 409, 409]],
     ['the operator', (...route) => asOperator(daemon, ...route), [200, 200, 200, 200, 200, 200, 200, 409, 404]],
     ['a server administrator', using(ada.token), [200, 200, 200, 200, 200, 404, 200, 200, 200]],

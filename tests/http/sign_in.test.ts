@@ -1,42 +1,18 @@
 // Built-in sign-in. Expiry is in tests/command/test_sign_in.c, and mail in mail.test.ts.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { Browser, operatorLink, ORIGIN, secretOf } from './support/browser.js';
-import { asOperator, Caller, type Reply } from './support/caller.js';
+import { asOperator, Caller } from './support/caller.js';
 import { exampleOf, operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
 import { ctl, dataOf, restore } from './support/integrity.js';
 import { body } from './support/screening.js';
+import { refused, start, startTeam } from './support/sign_in.js';
 import { onMongoDB, stop } from './support/upgrade.js';
 
 const anonymous = operations.filter(({ path, operation }) => path.startsWith('/v1/') && 'security' in operation);
 const DEAD_LINK = /has been used, has expired or was revoked/;
-
-async function start(context: TestContext, options: Record<string, string> = {}) {
-  const daemon = await Daemon.start({ 'sign-in-url': ORIGIN, ...options });
-  context.after(() => daemon.done());
-  return daemon;
-}
-
-async function startTeam(context: TestContext) {
-  const daemon = await start(context), ada = await Browser.signedIn(daemon, await operatorLink(daemon));
-  const project = `/v1/projects/${(await body(ada.ask('POST', '/v1/projects', { name: 'Asthma' }))).id}`;
-  async function invite() {
-    const secret = randomUUID();
-    await body(ada.ask('POST', `${project}/invitations`, { secret, roles: ['reviewer'] }));
-    return secret;
-  }
-  const signUp = (browser: Browser, secret: string) => browser.ask('POST', `${project}/sign-up`, { secret, device: 'Phone of Bob' });
-  return { daemon, ada, project, invite, signUp };
-}
-
-async function refused(asked: Promise<Reply>, detail: RegExp): Promise<void> {
-  const { problem, headers, text } = await asked;
-  assert.equal(problem.outcome, 'Refused', text);
-  assert.match(problem.detail, detail);
-  assert.equal(headers.get('set-cookie'), null);
-}
 
 test('on a host without a provider, the first link leads to a project, and it works once', async context => {
   const daemon = await start(context, { 'token-jwks': '', 'token-issuer': '', 'token-audience': '' });
@@ -101,8 +77,8 @@ test('people revoke their links and end their sessions, and erasure ends all', a
   await body(ada.ask('DELETE', `/v1/me/sign-in/sessions/${sessions[1].id}`));
   assert.equal((await lost.fetchToken()).status, 401);
   await refused(new Browser(daemon).useLink(madeThere), DEAD_LINK);
-  await refused(lost.ask('POST', '/v1/me/sign-in/links'), /signed in by a link/); // with its last token
-  await refused(lost.ask('DELETE', `/v1/me/sign-in/sessions/${sessions[0].id}`), /signed in by a link/);
+  await refused(lost.ask('POST', '/v1/me/sign-in/links'), /was signed out/); // with its last token
+  await refused(lost.ask('DELETE', `/v1/me/sign-in/sessions/${sessions[0].id}`), /was signed out/);
 
   const open = await ada.deviceLink();
   await body(asOperator(daemon, 'DELETE', `/v1/people/${ada.id}`));

@@ -1,12 +1,13 @@
-import type { AnswerOf, Client, OperationOf, Schemas } from '@evidenced/client';
+import type { AnswerOf, Client, OperationOf } from '@evidenced/client';
 import { bodyOf, ok } from './api';
-import { hasLinks, hasMail, isSignedInByLink, providerName, signOut } from './auth';
+import { hasMail, hasPasswords, isSignedInByLink, providerName, signOut } from './auth';
 import { AddressCard } from './sign-in/address-card';
+import { PasswordCard } from './sign-in/password-card';
 import { SessionsCard } from './sign-in/sessions-card';
+import { useAccount } from './sign-in/use-account';
 import { Button, Field, Form, textOf } from './ui/controls';
 import { useLoad, useNavigate } from './ui/hooks';
 import { Card, Loaded, Page } from './ui/layout';
-import { useRead } from './ui/query';
 
 type Me = AnswerOf<OperationOf<'/v1/me', 'get'>>;
 export type User = { client: Client; me: Me };
@@ -34,14 +35,14 @@ export async function saveName({ client, me }: User, data: FormData): Promise<vo
 
 const LOCK_OUT = 'To get back in, you will need a new link from the person who runs this server.';
 
-const loadAccount = async (client: Client): Promise<Schemas['AccountView'] | null> =>
-  hasLinks() ? ok(await client.reads.get('/v1/me/sign-in', {})).value : null;
-
 export function AccountPage(user: User) {
   const navigate = useNavigate(),
-    account = useRead(['account'], () => loadAccount(user.client));
+    account = useAccount(user.client);
   const isLastWayIn =
-    isSignedInByLink() && account.value?.sessions.length === 1 && !(hasMail() && account.value.address);
+    isSignedInByLink() &&
+    account.value?.sessions.length === 1 &&
+    !(hasMail() && account.value.address) &&
+    !(hasPasswords() && account.value.hasPassword);
   const erase = () =>
     user.client.people
       .erase(user.me.id)
@@ -68,6 +69,9 @@ export function AccountPage(user: User) {
         {(value) =>
           value && (
             <>
+              {isSignedInByLink() && hasPasswords() && (
+                <PasswordCard client={user.client} account={value} reload={account.reload} />
+              )}
               {value.sessions.length > 0 && (
                 <SessionsCard client={user.client} account={value} reload={account.reload} />
               )}
@@ -79,7 +83,7 @@ export function AccountPage(user: User) {
         }
       </Loaded>
       <Card title="Personal data">
-        <p>Erasing removes your name and email address. Your votes and answers stay, under your id.</p>
+        <p>Erasing removes your name, email address and password. Your votes and answers stay, under your id.</p>
         <small>
           The person who runs this server may ask for that id: <code>{user.me.id}</code>
         </small>

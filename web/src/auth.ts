@@ -1,9 +1,17 @@
-// Signing in: by a link and its cookie, by the OIDC code flow with PKCE, or with a given token. Tokens stay in this tab.
+// Signing in: by a cookie from a password or a link, by the OIDC code flow with PKCE, or with a given token. Tokens stay in this tab.
 import { Client, SignIn, SignInRefused } from '@evidenced/client';
 import { ErrorResponse, UserManager, type User } from 'oidc-client-ts';
 import { bodyOf } from './api';
 
-type Settings = { issuer: string; clientId: string; scope: string; parameters: string; links: boolean; mail: boolean };
+type Settings = {
+  issuer: string;
+  clientId: string;
+  scope: string;
+  parameters: string;
+  links: boolean;
+  mail: boolean;
+  passwords: boolean;
+};
 
 const TOKEN_KEY = 'evidenced:token';
 const RENEWING_KEY = 'evidenced:renewing';
@@ -19,6 +27,7 @@ let renewal: Promise<User | null> | null = null;
 export const hasProvider = (): boolean => provider !== null;
 export const hasLinks = (): boolean => settings?.links ?? false;
 export const hasMail = (): boolean => settings?.mail ?? false;
+export const hasPasswords = (): boolean => hasLinks() && (settings?.passwords ?? false);
 export const isSignedInByLink = (): boolean => links.sessionId !== null;
 
 /** For the calls that store nothing in the browser, and so need no person. */

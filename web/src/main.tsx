@@ -13,6 +13,7 @@ import { ServerLink } from './server/server-link';
 import { ServerPage } from './server/server-page';
 import { ConfirmAddressPage } from './sign-in/confirm-address-page';
 import { LinkPage } from './sign-in/link-page';
+import { PasswordPrompt } from './sign-in/password-prompt';
 import { SignInPage } from './sign-in/sign-in-page';
 import { TokensCard } from './tokens/tokens-card';
 import { useLoad, useWindowEvent } from './ui/hooks';
@@ -49,6 +50,7 @@ function App() {
                 evidenced
               </a>
               <ServerLink client={user.client} />
+              <PasswordPrompt client={user.client} />
               <a href="#/account">{user.me.name ?? 'Account'}</a>
             </header>
             {crash ? (

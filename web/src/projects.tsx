@@ -7,6 +7,7 @@ import { ok, ProjectApi } from './api';
 import { projectLink } from './context';
 import type { TeamSize } from './stages/team-size';
 import { TeamSizePicker } from './stages/team-size-picker';
+import { JoinForm } from './sign-in/join-form';
 import { Choice, Field, Form, textOf } from './ui/controls';
 import { useNavigate } from './ui/hooks';
 import { Badge, Card, Page, PagedList } from './ui/layout';
@@ -100,15 +101,15 @@ export function NewProjectPage(user: User) {
 
 export function JoinPage({ project, secret, ...user }: User & { project: string; secret: string }) {
   const navigate = useNavigate();
-  async function join(data: FormData) {
+  async function join(data: FormData, refuseNamesake: boolean) {
     await saveName(user, data);
-    ok(await user.client.people.join(project, secret));
+    ok(await user.client.people.join(project, secret, { refuseNamesake }));
     navigate(projectLink(project), 'replace');
   }
   return (
     <Page title="You are invited" lead="A colleague has asked you to join their review.">
       <Card>
-        <Form submit="Join the project" onSubmit={join}>
+        <JoinForm join={join}>
           {user.me.name && (
             <p>
               You are signed in as {user.me.name}. If the invitation is for somebody else, they must open it in their
@@ -116,7 +117,7 @@ export function JoinPage({ project, secret, ...user }: User & { project: string;
             </p>
           )}
           <NameField me={user.me} />
-        </Form>
+        </JoinForm>
       </Card>
     </Page>
   );

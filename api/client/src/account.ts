@@ -1,5 +1,7 @@
-// A signed-in person's sessions, links and sign-in address. None of these calls needs an idempotency key.
+// A signed-in person's password, sessions, links and sign-in address. None of these calls needs an idempotency key.
 import { attempt, type Fate, type Patience } from './attempts.js';
+import { randomUuid } from './environment.js';
+import type { Schemas } from './types.js';
 import { pathOf, type Wire } from './wire.js';
 
 export class Account {
@@ -20,6 +22,11 @@ export class Account {
 
   endSession(session: string, options: Patience = {}): Promise<Fate> {
     return attempt(this.#wire, { method: 'DELETE', path: pathOf('/v1/me/sign-in/sessions/{session}', { session }) }, options);
+  }
+
+  setPassword(request: Schemas['SetPasswordRequest'], options: Patience = {}): Promise<Fate> {
+    const body = JSON.stringify({ retrySecret: randomUuid(), ...request });
+    return attempt(this.#wire, { method: 'PUT', path: '/v1/me/sign-in/password', body }, options);
   }
 
   /** Mails a link whose secret goes to `confirmAddress`. */

@@ -28,7 +28,7 @@ export class People {
     return { ...await this.#commands.send('post', '/v1/projects/{project}/invitations', { path: { project }, body: { ...terms, secret } }, options), secret };
   }
 
-  join(project: string, secret: string, options: Patience = {}) {
-    return this.#commands.send('post', '/v1/projects/{project}/join', { path: { project }, body: { secret } }, options);
+  join(project: string, secret: string, { refuseNamesake, ...options }: Patience & { refuseNamesake?: boolean } = {}) {
+    return this.#commands.send('post', '/v1/projects/{project}/join', { path: { project }, body: { secret, ...(refuseNamesake && { refuseNamesake }) } }, options);
   }
 }

@@ -1,4 +1,4 @@
-// Built-in sign-in, for a page at the service's own origin: a link sets a cookie, and the cookie fetches tokens.
+// Built-in sign-in, for a page at the service's own origin: a password or a link sets a cookie, and the cookie fetches tokens.
 import { judge } from './attempts.js';
 import type { AnyProblem, Schemas } from './types.js';
 import { answerOf, pathOf, type WireOptions } from './wire.js';
@@ -39,9 +39,17 @@ export class SignIn {
     return this.#post('/v1/sign-in', { secret, device });
   }
 
-  /** Accepts an invitation with a new account. */
-  signUp(project: string, secret: string, device?: string): Promise<Schemas['SignInReceipt']> {
-    return this.#post(pathOf('/v1/projects/{project}/sign-up', { project }), { secret, device });
+  usePassword(signInName: string, password: string, device?: string): Promise<Schemas['SignInReceipt']> {
+    return this.#post('/v1/sign-in/password', { signInName, password, device });
+  }
+
+  previewInvitation(project: string, secret: string): Promise<Schemas['InvitationPreview']> {
+    return this.#post(pathOf('/v1/projects/{project}/sign-up/preview', { project }), { secret });
+  }
+
+  /** Accepts an invitation with a new account. With a `retrySecret`, calling it again gives the same account. */
+  signUp(project: string, secret: string, device?: string, details: Omit<Schemas['SignUpRequest'], 'secret' | 'device'> = {}): Promise<Schemas['SignInReceipt']> {
+    return this.#post(pathOf('/v1/projects/{project}/sign-up', { project }), { ...details, secret, device });
   }
 
   requestMail(address: string): Promise<Schemas['MailLinkReceipt']> {

@@ -36,6 +36,8 @@ extern const struct evd_command evd_finish_check;
 struct evd_restore {
     evd_uuid id;
     enum evd_restore_reason reason;
+    bool clears_passwords;
+    bool has_accounts; /* set by evd_replace_sign_in_key */
 };
 
 /** Writes an evd_restore into a project's history and makes the project read-only. A repetition does nothing. */

@@ -31,6 +31,9 @@ void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage);
 /** Notify the other administrators, once in a commit, that finished work has left this Completed stage. */
 void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, evd_uuid study);
 
+/** Notify the other administrators that the caller has joined under the name of another member. */
+void evd_notify_namesake(struct evd_call *call);
+
 /** Delivered once, at the next midnight UTC, so that its time, order and id do not identify the command behind it. */
 void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person);
 

@@ -10,6 +10,8 @@
 #include "evidenced/base/text.h"
 #include "evidenced/base/uuid.h"
 
+struct evd_password_hasher;
+
 enum { EVD_SIGN_IN_TOKEN_SECONDS = 300, EVD_LINK_ADDRESS_BYTES = 254, EVD_LINK_URL_BYTES = 500 };
 
 /* What a token says. */
@@ -27,7 +29,8 @@ struct evd_link_mail {
 };
 
 struct evd_sign_in_service {
-    struct evd_text origin; /* of the console, without a trailing slash */
+    struct evd_text origin;             /* of the console, without a trailing slash */
+    struct evd_password_hasher *hasher; /* NULL: passwords are off */
     /** A token that lasts EVD_SIGN_IN_TOKEN_SECONDS, in the arena. Empty without memory. */
     struct evd_text (*mint)(void *self, const struct evd_token_grant *grant, struct evd_arena *arena);
     /** Copies the mail into the queue, or drops it when that is full. */

@@ -96,6 +96,8 @@ struct evd_parts {
     struct evd_arena arenas[EVD_PART_ARENAS]; /* kept between attempts, released before the response */
     uint64_t committed;
     int64_t timeout_ms; /* of each part */
+    /* Set by derive with `more`: takes the call after this part has committed, and leads to evd_call_resume. */
+    void (*pause)(struct evd_call *call);
     bool more;
 };
 
@@ -129,9 +131,10 @@ struct evd_call_sign_in {
     const struct evd_host *host;
     evd_uuid link_for;          /* set by derive, for the log: whose link it made */
     struct evd_text cookie;     /* of an anonymous command; empty: none */
-    evd_uuid session;           /* the one that the token was issued to; nil: none */
+    evd_uuid session;           /* the token's, which must be live; nil: none, or the command needs none */
     struct evd_text new_cookie; /* set by derive; sent if the call succeeds */
     struct evd_link_mail *mail; /* likewise */
+    evd_uuid client;            /* the network address of an anonymous command */
 };
 
 struct evd_call {
@@ -239,6 +242,9 @@ static inline struct evd_arena *evd_call_arena(struct evd_call *call) {
 static inline void evd_call_continue(struct evd_call *call) {
     call->parts.more = true;
 }
+
+/** Starts the next part of a call that `parts.pause` took. From any thread. */
+void evd_call_resume(struct evd_call *call);
 
 #define EVD_CALL_STATE(call, type) ((struct type *)((call)->state = EVD_NEW(evd_call_arena(call), struct type)))
 

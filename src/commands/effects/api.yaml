@@ -113,6 +113,7 @@ types:
       kind: What happened.
       arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
       departure: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
+      namesake: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another member.
       message: The kind as an English sentence.
       subjectId: The stage, form, profile, query, change request or operation concerned.
       at: When it reached the inbox.

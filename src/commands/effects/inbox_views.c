@@ -67,6 +67,7 @@ static void inbox_derive(struct evd_call *call) {
                                                        .message = message_at(state, i, evd_call_arena(call)),
                                                        .is_arrival = item->content->is_arrival,
                                                        .is_departure = item->content->is_departure,
+                                                       .is_namesake = item->content->is_namesake,
                                                        .subject = item->content->subject,
                                                        .study = item->content->study,
                                                        .at = item->at,

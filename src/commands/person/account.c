@@ -16,6 +16,10 @@ void evd_account_read(struct evd_account_state *state, struct evd_call *call, ev
     state->account = evd_account_current(account, investigator, key == NULL ? evd_uuid_nil() : key->generation,
                                          call->now_ms, evd_call_arena(call));
     state->person = person != NULL ? *person : (struct evd_person){.base.id = investigator};
+    state->key = key;
+    if (key == NULL || evd_uuid_equal(key->password_generation, state->account.password_generation)) return;
+    state->account.password_generation = key->password_generation;
+    state->account.password_hash = (struct evd_text){0};
 }
 
 void evd_account_read_own(struct evd_call *call) {
@@ -25,7 +29,8 @@ void evd_account_read_own(struct evd_call *call) {
 struct evd_outcome evd_account_refuse_without_session(const struct evd_account_state *state,
                                                       const struct evd_call *call) {
     if (evd_account_find(&state->account, EVD_CREDENTIAL_SESSION, call->sign_in.session) != NULL) return evd_ok();
-    return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("This needs a browser that is signed in by a link."));
+    return evd_refused(EVD_REASON_PERMISSION,
+                       EVD_TEXT("This needs a browser that is signed in by a link or a password."));
 }
 
 struct evd_outcome evd_account_refuse_own(struct evd_call *call) {
@@ -47,18 +52,31 @@ struct evd_text evd_account_link(struct evd_call *call, const char *page, struct
                           EVD_TEXT_ARG(call->sign_in.service->origin), page, EVD_TEXT_ARG(secret));
 }
 
-void evd_account_start_session(struct evd_account *account, struct evd_call *call, struct evd_text device) {
+void evd_account_start_session(struct evd_account *account, struct evd_call *call, struct evd_session_terms terms) {
     call->sign_in.new_cookie = evd_account_new_secret(account, call);
     evd_uuid digest = evd_secret_digest(call->sign_in.new_cookie, EVD_TEXT(""));
-    evd_account_add(account, EVD_CREDENTIAL_SESSION, digest, call->now_ms)->device = device;
+    struct evd_credential *session = evd_account_add(account, EVD_CREDENTIAL_SESSION, digest, call->now_ms);
+    session->device = terms.device;
+    session->may_reset_password = terms.may_reset_password;
+    session->retry = terms.retry;
+    evd_account_remember_browser(account, digest, evd_call_arena(call));
     EVD_PUT_RECORD(call, account, account);
     evd_call_receipt(call, &evd_type_sign_in_receipt, &(struct evd_sign_in_receipt){.investigator = account->base.id});
+}
+
+evd_uuid evd_account_retry_digest(const struct evd_call *call, evd_uuid secret) {
+    const struct evd_text parts[] = {evd_text_from(call->command->name), evd_uuid_part(&secret)};
+    return evd_uuid_is_nil(secret) ? secret : evd_uuid_derive("retry", parts, 2);
 }
 
 void evd_account_respond(const struct evd_account_state *state, struct evd_call *call) {
     const struct evd_account *account = &state->account;
     struct evd_account_view view = {.address = state->person.sign_in_address,
-                                    .pending_address = state->person.pending_address};
+                                    .pending_address = state->person.pending_address,
+                                    .sign_in_name = account->sign_in_name,
+                                    .has_password = account->password_hash.size_bytes > 0};
+    view.needs_current_password = evd_password_change_needs_current(
+        account, evd_account_find(account, EVD_CREDENTIAL_SESSION, call->sign_in.session), call->now_ms);
     view.sessions.items =
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_browser_session_view, account->credentials.count);
     for (size_t i = 0; i < account->credentials.count; i++) {
@@ -111,10 +129,8 @@ static struct evd_credential *named_session(const struct evd_call *call) {
     return evd_account_find(&state->account, EVD_CREDENTIAL_SESSION, call->ids.session);
 }
 
-/* The token of an ended session must not end the session that ended it. A provider's token has no session here. */
 static struct evd_outcome end_refuse(struct evd_call *call) {
-    if (named_session(call) == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    return evd_uuid_is_nil(call->sign_in.session) ? evd_ok() : evd_account_refuse_own(call);
+    return evd_outcome_of(named_session(call) == NULL ? EVD_NOT_FOUND : EVD_OK);
 }
 
 static void end_derive(struct evd_call *call) {

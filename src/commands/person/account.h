@@ -7,7 +7,7 @@
 #define EVIDENCED_SRC_COMMANDS_PERSON_ACCOUNT_H
 
 #include "commands/support.h"
-#include "evidenced/domain/people/account.h"
+#include "evidenced/domain/people/password.h"
 #include "evidenced/effects/sign_in.h"
 
 #define EVD_ACCOUNT_COMMAND(command_name, verb, route)                                                                 \
@@ -19,6 +19,7 @@
 struct evd_account_state {
     struct evd_account account; /* as evd_account_current returns it */
     struct evd_person person;
+    const struct evd_sign_in_key *key; /* NULL: built-in sign-in was never on */
 };
 
 static inline evd_uuid evd_sign_in_key_id(void) {
@@ -38,8 +39,18 @@ struct evd_outcome evd_account_refuse_without_session(const struct evd_account_s
 /** The same as a `refuse`, after evd_account_read_own. */
 struct evd_outcome evd_account_refuse_own(struct evd_call *call);
 
+/* As in evd_credential. */
+struct evd_session_terms {
+    struct evd_text device;
+    bool may_reset_password;
+    evd_uuid retry;
+};
+
 /** Adds a session, writes the account and sets the cookie and the receipt. */
-void evd_account_start_session(struct evd_account *account, struct evd_call *call, struct evd_text device);
+void evd_account_start_session(struct evd_account *account, struct evd_call *call, struct evd_session_terms terms);
+
+/** What a session stores of a request's retrySecret, which is valid for this command only. Nil for nil. */
+evd_uuid evd_account_retry_digest(const struct evd_call *call, evd_uuid secret);
 
 /** A new secret for this account, in the attempt's arena. */
 struct evd_text evd_account_new_secret(const struct evd_account *account, struct evd_call *call);

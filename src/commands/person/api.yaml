@@ -1,7 +1,7 @@
 tags:
   People: The caller's identity, erasure and invitations.
   Sign-in: |
-    Built-in sign-in by links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
+    Built-in sign-in by passwords and links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
     `Origin` header equal to it.
 
 parameters:
@@ -22,7 +22,7 @@ operations:
   ErasePerson:
     tag: People
     summary: Erase a name and address
-    description: Users can erase their own, and the operator anyone's. It ends the person's browser sessions. Work and memberships remain under the id.
+    description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, and ends the person's browser sessions. Work and memberships remain under the id.
     response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, erasedAt: "2026-03-01T09:31:00.000Z"}
   CreateInvitation:
     tag: People
@@ -51,9 +51,29 @@ operations:
   SignUp:
     tag: Sign-in
     summary: Accept an invitation with a new account
-    description: Creates an account with the invitation's roles and sets the session cookie. It never signs in to an existing account.
+    description: Creates an account with the invitation's roles and sets the session cookie. A repetition with the same `retrySecret` within an hour gives the same account, and replaces its first session.
     request: {secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6, device: Firefox on Linux}
     response: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b}
+  PreviewInvitation:
+    tag: Sign-in
+    summary: Show whether an invitation can be used
+    description: Leaves the invitation unused. An unknown secret is `NotFound`.
+    request: {secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6}
+    response: {state: pending}
+  SignInWithPassword:
+    tag: Sign-in
+    summary: Sign in with a password
+    description: |
+      Sets the session cookie. It is `Refused` with the reason `permission` for a wrong name or password, `admission` after too
+      many of them, and `notYetAvailable` while passwords are off.
+    request: {signInName: ada, password: engine notes on bernoulli, device: Firefox on Linux}
+    response: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b}
+  SetPassword:
+    tag: Sign-in
+    summary: Set your sign-in name and password
+    description: Needs a token of a live session. Replacing a password ends your other sessions and revokes your unused links.
+    request: {signInName: ada, password: engine notes on bernoulli}
+    response: {sessions: [], address: null, pendingAddress: null, signInName: ada, hasPassword: true, needsCurrentPassword: true}
   PreviewSignInLink:
     tag: Sign-in
     summary: Show whose account a link opens
@@ -69,7 +89,7 @@ operations:
   CreateToken:
     tag: Sign-in
     summary: Exchange the session cookie for a token
-    description: The only operation that reads the cookie. `Unauthenticated` without a live session.
+    description: The only operation that the cookie authenticates. `Unauthenticated` without a live session.
     response: {token: eyJhbGciOiJFZERTQSJ9.e30.c2lnbmF0dXJl, expiresInSeconds: 300, investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, sessionId: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b}
   RequestMailLink:
     tag: Sign-in
@@ -101,7 +121,7 @@ operations:
   EndBrowserSession:
     tag: Sign-in
     summary: End one of your sessions
-    description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token works until it expires, within about five minutes.
+    description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token can read and review until it expires, within about five minutes, but cannot administer or change the account.
     response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
   SetSignInAddress:
     tag: Sign-in
@@ -151,7 +171,9 @@ types:
     description: One page of invitations.
   join_request:
     description: The invitation to accept.
-    members: {secret: The secret from the invitation link.}
+    members:
+      secret: The secret from the invitation link.
+      refuseNamesake: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
   join_receipt:
     description: The project that the caller joined.
     members: {projectId: The project's id., roles: All the caller's roles.}
@@ -161,7 +183,30 @@ types:
     members: {secret: The last part of the link., device: A label for the list of sessions.}
   sign_up_request:
     description: The invitation to accept.
-    members: {secret: The secret from the invitation link., device: A label for the list of sessions.}
+    members:
+      secret: The secret from the invitation link.
+      device: A label for the list of sessions.
+      name: The name that colleagues see.
+      signInName: "Unique on the server, ignoring case, accents and spaces."
+      password: At least 15 characters. Needs `signInName`.
+      retrySecret: A new random (version 4) UUID that makes the request safe to repeat. Keep it as secret as a password.
+      refuseNamesake: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
+  invitation_preview_request:
+    description: An invitation.
+    members: {secret: The secret from the invitation link.}
+  invitation_preview:
+    description: Whether an invitation can be used.
+    members: {state: Its state now.}
+  password_sign_in_request:
+    description: A name and its password.
+    members: {signInName: The sign-in name., password: The password., device: A label for the list of sessions.}
+  set_password_request:
+    description: A new sign-in name and password.
+    members:
+      signInName: "Unique on the server, ignoring case, accents and spaces."
+      password: At least 15 characters.
+      currentPassword: Required while GetAccount returns `needsCurrentPassword`.
+      retrySecret: A new random UUID. Repeating the session's latest change with it succeeds and changes nothing.
   sign_in_receipt:
     description: A new session. Its secret is in the cookie.
     members: {investigatorId: Who is signed in.}
@@ -201,4 +246,10 @@ types:
       expiresAt: When it ends, unless it is used again.
   account_view:
     description: The caller's sessions and sign-in address.
-    members: {sessions: The live sessions., address: The confirmed address., pendingAddress: An address that awaits confirmation.}
+    members:
+      sessions: The live sessions.
+      address: The confirmed address.
+      pendingAddress: An address that awaits confirmation.
+      signInName: The name that goes with the password.
+      hasPassword: Whether a password is set.
+      needsCurrentPassword: Whether SetPassword needs it. A session from a mailed or recovery link may do without once, in its first hour.

@@ -1,11 +1,14 @@
 /* Invitations. The client generates the secret, so a retry is safe and no stored receipt contains it. */
 #include "evidenced/domain/people/invitation.h"
-#include "commands/person/account.h"
+#include "commands/person/password_steps.h"
 #include "commands/person/views.h"
 #include "commands/project/members.h"
 #include "evidenced/base/random.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/discontinuity.h"
+
+#include <assert.h>
 
 enum { DEFAULT_HOURS = 168, HOUR_MS = 3600000, RANDOM_UUID_VERSION = 4, BODY_BYTES = 64 * 1024 };
 
@@ -102,29 +105,57 @@ struct acceptance {
     const struct evd_membership *inviter;
     struct evd_member_change member;
     int64_t restored_ms;
-    struct evd_account_state newcomer; /* of SignUp */
+    bool has_namesake;
 };
 
-static void acceptance_read(struct acceptance *state, struct evd_call *call, evd_uuid secret) {
+/* False: there is no such invitation. */
+static bool invitation_read(struct acceptance *state, struct evd_call *call, evd_uuid secret) {
     EVD_WANT(call, INVITATION, id_of(call, secret), &state->invitation);
     evd_reader_fetch(call);
-    if (state->invitation == NULL) return;
+    if (state->invitation == NULL) return false;
     state->restored_ms = evd_discontinuity_latest_ms(call);
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->invitation->created_by), &state->inviter);
-    evd_member_change_read(&state->member, call, call->caller);
+    return true;
+}
+
+/* Would the caller become a second member of this name? */
+static bool namesake_read(const struct evd_member_change *change, struct evd_call *call, struct evd_text name) {
+    struct evd_arena *arena = evd_call_arena(call);
+    evd_uuid key = evd_person_name_key(name, arena);
+    if (evd_uuid_is_nil(key) || evd_authority_is_member(change->before)) return false;
+    const struct evd_person **people = EVD_NEW_ARRAY(arena, const struct evd_person *, change->member_count);
+    for (size_t i = 0; i < change->member_count; i++)
+        if (evd_authority_is_member(change->members[i]))
+            EVD_WANT(call, PERSON, change->members[i]->investigator, &people[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < change->member_count; i++)
+        if (people[i] != NULL && evd_uuid_equal(evd_person_name_key(people[i]->name, arena), key)) return true;
+    return false;
 }
 
 static void accept_read(struct evd_call *call) {
     const struct evd_join_request *request = call->request;
-    acceptance_read(EVD_CALL_STATE(call, acceptance), call, request->secret);
+    struct acceptance *state = EVD_CALL_STATE(call, acceptance);
+    const struct evd_person *person;
+    EVD_WANT(call, PERSON, call->caller, &person);
+    if (!invitation_read(state, call, request->secret)) return;
+    evd_member_change_read(&state->member, call, call->caller);
+    state->has_namesake = person != NULL && namesake_read(&state->member, call, person->name);
 }
 
-static struct evd_outcome accept_refuse(struct evd_call *call) {
-    const struct acceptance *state = call->state;
+static struct evd_outcome acceptance_refuse(const struct acceptance *state, struct evd_call *call,
+                                            bool refuses_namesake) {
     if (state->invitation == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome =
         evd_invitation_admit(state->invitation, state->inviter, state->member.before, state->restored_ms, call->now_ms);
-    return outcome.code != EVD_OK ? outcome : evd_member_change_refuse(&state->member, call);
+    if (outcome.code != EVD_OK) return outcome;
+    if (refuses_namesake && state->has_namesake) return evd_invalid(call, "/refuseNamesake", EVD_ERROR_NAMESAKE);
+    return evd_member_change_refuse(&state->member, call);
+}
+
+static struct evd_outcome accept_refuse(struct evd_call *call) {
+    const struct evd_join_request *request = call->request;
+    return acceptance_refuse(call->state, call, request->refuses_namesake);
 }
 
 /* Returns the caller's roles. */
@@ -135,6 +166,7 @@ static struct evd_texts grant(struct evd_call *call, const struct acceptance *st
     invitation->accepted_by = call->caller;
     EVD_REPLACE_RECORD(call, invitation, invitation);
     (void)evd_member_change_write(&state->member, call, roles);
+    if (state->has_namesake) evd_notify_namesake(call);
     return roles;
 }
 
@@ -153,30 +185,104 @@ const struct evd_command evd_command_accept_invitation = {
     .body_limit_bytes = BODY_BYTES,
     .request = &evd_type_join_request,
     .answer = &evd_type_join_receipt,
-    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
     .read = accept_read,
     .refuse = accept_refuse,
     .derive = accept_derive,
 };
 
-/* The caller is always a new person. An administrator knows the secret, so it must never open an existing account. */
-static struct evd_outcome sign_up_parse(struct evd_call *call) {
-    call->caller = evd_uuid_random(evd_random_system());
-    return evd_ok();
+static void preview_read(struct evd_call *call) {
+    const struct evd_invitation_preview_request *request = call->request;
+    (void)invitation_read(EVD_CALL_STATE(call, acceptance), call, request->secret);
 }
 
+static struct evd_outcome preview_refuse(struct evd_call *call) {
+    const struct acceptance *state = call->state;
+    return evd_outcome_of(state->invitation == NULL ? EVD_NOT_FOUND : EVD_OK);
+}
+
+static void preview_derive(struct evd_call *call) {
+    const struct acceptance *state = call->state;
+    const struct evd_invitation_preview preview = {
+        .state =
+            evd_name_of(evd_invitation_state_of(state->invitation, state->inviter, state->restored_ms, call->now_ms))};
+    evd_call_receipt(call, &evd_type_invitation_preview, &preview);
+}
+
+const struct evd_command evd_command_preview_invitation = {
+    EVD_ACCOUNT_COMMAND("PreviewInvitation", POST, "/v1/projects/{project}/sign-up/preview"),
+    EVD_ACCOUNT_BODY(invitation_preview_request),
+    .anonymous = true,
+    .answer = &evd_type_invitation_preview,
+    .read = preview_read,
+    .refuse = preview_refuse,
+    .derive = preview_derive,
+};
+
+struct sign_up {
+    struct acceptance acceptance;
+    struct evd_account_state newcomer;
+    struct evd_password_choice choice;
+    struct evd_credential *lost_session; /* of the sign-up that this one repeats */
+    evd_uuid retry;
+};
+
+static bool sets_password(const struct evd_sign_up_request *request) {
+    return request->sign_in_name.bytes != NULL || request->password.bytes != NULL;
+}
+
+static struct evd_outcome sign_up_parse(struct evd_call *call) {
+    return sets_password(call->request) ? evd_password_parse(call) : evd_ok();
+}
+
+/* An administrator knows the invitation's secret, so only the browser's own retry secret opens the account again. */
 static void sign_up_read(struct evd_call *call) {
     const struct evd_sign_up_request *request = call->request;
-    struct acceptance *state = EVD_CALL_STATE(call, acceptance);
-    acceptance_read(state, call, request->secret);
-    evd_account_read(&state->newcomer, call, call->caller);
+    struct sign_up *state = EVD_CALL_STATE(call, sign_up);
+    struct acceptance *acceptance = &state->acceptance;
+    if (!invitation_read(acceptance, call, request->secret)) return;
+    evd_uuid earlier = acceptance->invitation->accepted_by, fresh = evd_uuid_random(evd_random_system());
+    evd_account_read(&state->newcomer, call, evd_uuid_is_nil(earlier) ? fresh : earlier);
+    state->retry = evd_account_retry_digest(call, request->retry_secret);
+    state->lost_session = evd_account_find_sign_up(&state->newcomer.account, state->retry, call->now_ms);
+    call->caller = state->lost_session != NULL ? earlier : fresh;
+    state->choice = (struct evd_password_choice){
+        .account = &state->newcomer.account, .name = request->sign_in_name, .password = request->password};
+    if (sets_password(request)) evd_password_choice_read(&state->choice, call);
+    evd_member_change_read(&acceptance->member, call, call->caller);
+    acceptance->has_namesake = namesake_read(&acceptance->member, call, request->name);
+}
+
+static struct evd_outcome sign_up_refuse(struct evd_call *call) {
+    const struct evd_sign_up_request *request = call->request;
+    const struct sign_up *state = call->state;
+    struct evd_outcome outcome = acceptance_refuse(&state->acceptance, call, request->refuses_namesake);
+    if (outcome.code != EVD_OK) return outcome;
+    if (!evd_uuid_is_nil(request->retry_secret) && (evd_uuid_version(request->retry_secret) != RANDOM_UUID_VERSION ||
+                                                    evd_uuid_equal(request->retry_secret, request->secret)))
+        return evd_invalid(call, "/retrySecret", EVD_ERROR_WEAK_SECRET);
+    if (request->name.bytes != NULL && evd_text_is_blank(request->name))
+        return evd_invalid(call, "/name", EVD_ERROR_BLANK);
+    return sets_password(request) ? evd_password_choice_refuse(&state->choice, call) : evd_ok();
 }
 
 static void sign_up_derive(struct evd_call *call) {
     const struct evd_sign_up_request *request = call->request;
-    struct acceptance *state = call->state;
-    (void)grant(call, state);
-    evd_account_start_session(&state->newcomer.account, call, request->device);
+    struct sign_up *state = call->state;
+    struct evd_account *account = &state->newcomer.account;
+    assert(evd_uuid_equal(account->base.id, call->caller)); /* a used invitation was refused to anybody else */
+    if (sets_password(request)) {
+        evd_password_choice_derive(&state->choice, call);
+        if (!evd_password_is_hashed(call)) return;
+    }
+    (void)grant(call, &state->acceptance);
+    if (request->name.bytes != NULL) {
+        state->newcomer.person.name = evd_text_trim(request->name);
+        EVD_PUT_RECORD(call, person, &state->newcomer.person);
+    }
+    if (state->lost_session != NULL) evd_account_end_session(account, state->lost_session);
+    evd_account_start_session(account, call,
+                              (struct evd_session_terms){.device = request->device, .retry = state->retry});
 }
 
 const struct evd_command evd_command_sign_up = {
@@ -184,8 +290,9 @@ const struct evd_command evd_command_sign_up = {
     EVD_ACCOUNT_BODY(sign_up_request),
     .anonymous = true,
     .answer = &evd_type_sign_in_receipt,
+    .outcomes = EVD_OUTCOMES(EVD_BUSY, EVD_VALIDATION_FAILED),
     .parse = sign_up_parse,
     .read = sign_up_read,
-    .refuse = accept_refuse,
+    .refuse = sign_up_refuse,
     .derive = sign_up_derive,
 };

@@ -40,12 +40,14 @@ const struct evd_command evd_open_sign_in_key = {EVD_JOB_COMMAND("OpenSignInKey"
                                                  .refuse = open_refuse, .derive = open_derive};
 
 static void replace_derive(struct evd_call *call) {
-    const struct evd_restore *restore = call->request;
+    struct evd_restore *restore = call->request;
     const struct evd_sign_in_key *stored = call->state;
+    restore->has_accounts = stored != NULL;
     if (stored == NULL || evd_uuid_equal(stored->generation, restore->id)) return;
     struct evd_sign_in_key *key = EVD_CHANGE(call, sign_in_key, stored);
     key->seed = new_seed(call);
     key->generation = restore->id;
+    if (restore->clears_passwords) key->password_generation = restore->id;
     EVD_REPLACE_RECORD(call, sign_in_key, key);
 }
 

@@ -110,12 +110,15 @@ const struct evd_command evd_command_set_mail_preference = {
 struct erasure {
     struct evd_account_state holder;
     const struct evd_address_owner *address_owner;
+    const struct evd_name_owner *name_owner;
 };
 
 static void erase_read(struct evd_call *call) {
     struct erasure *state = EVD_CALL_STATE(call, erasure);
     evd_account_read(&state->holder, call, call->ids.investigator);
     EVD_WANT(call, ADDRESS_OWNER, evd_address_owner_id(state->holder.person.sign_in_address), &state->address_owner);
+    EVD_WANT(call, NAME_OWNER, evd_person_name_key(state->holder.account.sign_in_name, evd_call_arena(call)),
+             &state->name_owner);
 }
 
 /* The operator gets NotFound for an unknown id, so that a typing error does not pass for an erasure. */
@@ -141,11 +144,14 @@ static void erase_derive(struct evd_call *call) {
         *person = (struct evd_person){.base = person->base, .erased_at = call->now_ms}; /* drops unknown fields too */
         EVD_PUT_RECORD(call, person, person);
     }
+    account->sign_in_name = account->password_hash = (struct evd_text){0};
+    account->known_browsers.count = 0;
     account->credentials.count = 0;
     account->tokens.count = 0;
     account->is_server_admin = false;
     if (account->base.version > 0) EVD_REPLACE_RECORD(call, account, account);
     if (state->address_owner != NULL) EVD_DELETE_RECORD(call, address_owner, state->address_owner);
+    if (state->name_owner != NULL) EVD_DELETE_RECORD(call, name_owner, state->name_owner);
     struct evd_erasure_receipt receipt = {.id = person->base.id, .erased_at = person->erased_at};
     evd_call_receipt(call, &evd_type_erasure_receipt, &receipt);
 }

@@ -49,7 +49,10 @@ static void sign_in_derive(struct evd_call *call) {
     const struct evd_sign_in_request *request = call->request;
     struct use *state = call->state;
     state->credential->digest = evd_uuid_nil();
-    evd_account_start_session(&state->holder.account, call, request->device);
+    /* Any session can make a device link, so that one proves nothing more. */
+    const struct evd_session_terms terms = {
+        .device = request->device, .may_reset_password = state->credential->kind.value != EVD_CREDENTIAL_DEVICE_LINK};
+    evd_account_start_session(&state->holder.account, call, terms);
 }
 
 const struct evd_command evd_command_sign_in = {

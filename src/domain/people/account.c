@@ -73,6 +73,12 @@ struct evd_credential *evd_account_find(const struct evd_account *account, enum 
     return NULL;
 }
 
+bool evd_account_has_session(const struct evd_account *stored, evd_uuid session, int64_t now_ms) {
+    const struct evd_credential *found =
+        stored == NULL ? NULL : evd_account_find(stored, EVD_CREDENTIAL_SESSION, session);
+    return found != NULL && now_ms < found->expires_at;
+}
+
 struct evd_credential *evd_account_find_sign_in_link(const struct evd_account *account, evd_uuid digest) {
     struct evd_credential *link = evd_account_find(account, EVD_CREDENTIAL_OPERATOR_LINK, digest);
     if (link == NULL) link = evd_account_find(account, EVD_CREDENTIAL_DEVICE_LINK, digest);

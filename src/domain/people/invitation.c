@@ -21,7 +21,9 @@ struct evd_outcome evd_invitation_admit(const struct evd_invitation *invitation,
     enum evd_invitation_state state = evd_invitation_state_of(invitation, inviter, restored_ms, now_ms);
     bool is_member = evd_authority_is_member(invitee);
     if (is_member && evd_uuid_equal(invitee->investigator, invitation->accepted_by)) return evd_ok();
-    if (state == EVD_INVITATION_ACCEPTED) return REFUSED("has already been used");
+    if (state == EVD_INVITATION_ACCEPTED)
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This invitation has already been used. If you used it, sign "
+                                                          "in to that account. Otherwise ask for a new one."));
     if (state == EVD_INVITATION_REVOKED) return REFUSED("has been revoked");
     if (state == EVD_INVITATION_EXPIRED) return REFUSED("has expired");
     if (invitee != NULL && !is_member && invitee->changed_at > invitation->created_at)

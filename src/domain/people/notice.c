@@ -27,6 +27,7 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     };
     if (content->is_arrival) return "New studies have entered a completed stage. Reopen it to review them";
     if (content->is_departure) return "A study has left a completed stage, so its results have changed";
+    if (content->is_namesake) return "Somebody joined under the name of another member. Check that they are two people";
     struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
     return known ? messages[kind.value] : "You have a new notice";

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { attach, card, click, faults, launch, question, sees, skip, visit } from '../browser.js';
+import { fillCredentials } from '../joining.js';
 import { voteByKeys } from '../keyboard.js';
 import { Machine } from './machine.js';
 
@@ -105,6 +106,7 @@ test('three people join and vote', { skip }, async () => {
     await click(ada, 'Create a link');
     const page = await open(await ada.getByLabel('Invitation link').inputValue());
     await page.getByLabel('Your name').fill(name);
+    await fillCredentials(page, name);
     await click(page, 'Join the project');
     await card(page, 'Title and abstract').waitFor();
     team.push(page);

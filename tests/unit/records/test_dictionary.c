@@ -111,6 +111,8 @@ static const struct {
     {169, "account"},
     {170, "addressOwner"},
     {171, "signInKey"},
+    {172, "nameOwner"},
+    {173, "guessCounter"},
     {185, "projectCheck"},
     {186, "storeOrigin"},
 };

@@ -34,6 +34,7 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
 export function noticeText(notice: Notice, stages: Schemas['StageView'][]): NoticeText {
   const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
   const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
+  if (notice.namesake) return { sentence: notice.message, path: 'team' };
   if (notice.arrivals) return { sentence: `${stage} is completed, but new studies have entered it`, path: 'stages' };
   if (notice.departure)
     return {

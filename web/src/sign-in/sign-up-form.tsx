@@ -1,22 +1,48 @@
-import { useRef } from 'preact/hooks';
-import { bodyOf } from '../api';
-import { continueWithCookie, links, plainClient } from '../auth';
+import { SignInRefused } from '@evidenced/client';
+import { continueWithCookie, hasPasswords, links } from '../auth';
 import { projectLink } from '../context';
-import { Field, Form, textOf } from '../ui/controls';
+import { Field, textOf } from '../ui/controls';
 import { deviceLabel } from './device';
+import { JoinForm } from './join-form';
+import { NewPasswordField, passwordOf } from './password-field';
+import { SignInNameField } from './sign-in-name-field';
+
+const retryKey = (secret: string) => `evidenced:sign-up:${secret}`;
+
+/** Has this tab sent a sign-up whose response it never got? */
+export const isSignUpUnanswered = (secret: string): boolean => sessionStorage.getItem(retryKey(secret)) !== null;
 
 export function SignUpForm({ project, secret }: { project: string; secret: string }) {
-  const signedUp = useRef<unknown>(); // the invitation works once, also when saving the name has to be repeated
-  async function join(data: FormData) {
-    signedUp.current ??= await links.signUp(project, secret, deviceLabel());
-    bodyOf(await plainClient(links.token).people.setName(textOf(data, 'person')));
+  async function join(data: FormData, refuseNamesake: boolean) {
+    const earlier = sessionStorage.getItem(retryKey(secret)),
+      retrySecret = earlier ?? crypto.randomUUID();
+    const credentials = hasPasswords() && { signInName: textOf(data, 'username'), password: passwordOf(data) };
+    sessionStorage.setItem(retryKey(secret), retrySecret);
+    try {
+      await links.signUp(project, secret, deviceLabel(), {
+        name: textOf(data, 'person'),
+        retrySecret,
+        refuseNamesake,
+        ...credentials,
+      });
+    } catch (error) {
+      if (error instanceof SignInRefused && !earlier) sessionStorage.removeItem(retryKey(secret));
+      throw error;
+    }
+    sessionStorage.removeItem(retryKey(secret));
     await continueWithCookie(projectLink(project));
   }
   return (
-    <Form submit="Join the project" onSubmit={join}>
-      <Field label="Your name" hint="As your colleagues will see it. This browser stays signed in, without a password.">
+    <JoinForm join={join}>
+      <Field label="Your name" hint="As your colleagues will see it.">
         <input name="person" required pattern=".*\S.*" autocomplete="name" />
       </Field>
-    </Form>
+      {hasPasswords() && (
+        <>
+          <SignInNameField isNew />
+          <NewPasswordField label="Password" />
+        </>
+      )}
+    </JoinForm>
   );
 }

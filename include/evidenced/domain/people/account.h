@@ -32,6 +32,9 @@ struct evd_account evd_account_current(const struct evd_account *stored, evd_uui
 struct evd_credential *evd_account_find(const struct evd_account *account, enum evd_credential_kind kind,
                                         evd_uuid digest);
 
+/** Is this session live? Takes the stored account, or NULL. */
+bool evd_account_has_session(const struct evd_account *stored, evd_uuid session, int64_t now_ms);
+
 /** The link with this digest that signs a browser in, or NULL. */
 struct evd_credential *evd_account_find_sign_in_link(const struct evd_account *account, evd_uuid digest);
 
