@@ -13111,7 +13111,7 @@ paths:
       summary: Load decisions and answers from a file
       description: |-
         Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
-        file of at most 50 MiB. A row finds its study by `studyId`, or else as an import would match it. A stage that is not
+        file of at most 50 MiB. A row finds its study by `studyId`, or else by its identifiers, external id, title, author and year. A stage that is not
         external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
         is `ValidationFailed`, unless it holds nothing but studies and their `externalId`.
 
@@ -13146,7 +13146,7 @@ paths:
         - name: column
           in: query
           description: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`,
-            `reason` and `question:ID`. The last three may end in `@` and a member's id."
+            `reason`, `comment` and `question:ID`. The last four may end in `@` and a member's id."
           schema:
             type: array
             maxItems: 50
@@ -13174,8 +13174,8 @@ paths:
             format: uuid
         - name: coding
           in: query
-          description: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With
-            any such mapping, 1 and 0 need one too."
+          description: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude`, `VALUE=maybe` or
+            `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
           schema:
             type: array
             maxItems: 50
@@ -13192,6 +13192,15 @@ paths:
             enum:
               - include
               - exclude
+        - name: importMissing
+          in: query
+          description: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source`
+            and `skipRefused` apply to that import.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/Source"
+        - $ref: "#/components/parameters/SkipRefused"
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
@@ -35445,6 +35454,18 @@ components:
           type: string
           format: uuid
           description: The study that holds the identifier, or gets it in an earlier row.
+        candidateIds:
+          type: array
+          maxItems: 5
+          items:
+            type: string
+            format: uuid
+          description: Up to five studies that an ambiguous row may mean.
+        reviewerName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The name that is mapped to no member.
     BulkReleaseRequest:
       type: object
       description: The release of a quarantine.
@@ -35597,6 +35618,17 @@ components:
           items:
             $ref: "#/components/schemas/DecisionCount"
           description: The decisions in the file's valid rows, new or not, for the first 500 reviewers.
+        overwrittenCorrections:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies in which the file replaces a value that was corrected or filled in after the import. An old export
+            does that.
+        notesWithoutDecision:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Notes that were not loaded, because their author has no decision in that row.
     BulkResult:
       type: string
       description: What the update does, or would do, with a row.
@@ -37009,6 +37041,11 @@ components:
           format: int64
           minimum: 0
           description: Decisions to exclude.
+        maybes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The Maybes among the includes.
     DecisionReceipt:
       type: object
       description: A stored decision. It says nothing of other votes.
@@ -38385,14 +38422,14 @@ components:
         - `stageNotFound`: This project has no such stage.
         - `stageNotExternal`: Decisions can be loaded only into an active stage whose source is external.
         - `notActiveMember`: This person is not an active member of the project.
-        - `existingDecision`: This reviewer already has a different decision. Clear it in an earlier row to replace it.
+        - `existingDecision`: This reviewer already has a different decision or reason. Clear it in an earlier row to replace it.
         - `tooManyDecisions`: The limits are 200 external decisions on a study and 500 stages in a file.
         - `studyClaimed`: A reviewer is working on this study.
         - `changedSince`: This study has changed since the update.
         - `changedUnderLock`: This study or its identifiers changed while it was locked, so it was not restored.
         - `notQuarantined`: This update is not quarantined.
         - `unusableColumn`: This column cannot be used as it is mapped.
-        - `unmatchedRow`: No study has this row's identifiers and a similar title. Import it first, or give its studyId.
+        - `unmatchedRow`: No study matches this row. Import it first, or give its studyId.
         - `unmappedReviewer`: The reviewer is unknown. Map the name with `member`, or give a default with `reviewer`.
         - `unitNotInRow`: The same row must name, in one column, the unit instance or option that this answer belongs to.
         - `elementNotClearable`: A unit instance or split option cannot be cleared. Undo the load that added it.
@@ -39093,6 +39130,14 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The reason, as free text.
+        unsure:
+          type: boolean
+          description: A Maybe, which counts as an Include.
+        notes:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The reviewer's notes.
     ExternalIdPage:
       type: object
       description: One page of external ids.
@@ -39469,6 +39514,9 @@ components:
           maxLength: 60000
           x-max-bytes: 60000
           description: The value after.
+        overwritesCorrection:
+          type: boolean
+          description: The old value was corrected or filled in after the import.
     FileCandidate:
       type: object
       description: A study, with its title and authors shortened.

@@ -7,7 +7,12 @@ static enum evd_ctl_exit load(struct evd_ctl *ctl) {
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IMPORT)) {
         if (evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN) || strcmp(ctl->operands[0], "-") == 0)
             return evd_ctl_misuse(ctl, "--import works neither with --dry-run nor with standard input.");
-        enum evd_ctl_exit status = evd_ctl_verb_import.run(ctl);
+        struct evd_ctl_call call =
+            evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_EXTERNAL, evd_ctl_id(ctl, EVD_CTL_OPTION_TO_STAGE), NULL);
+        call.path = evd_text_print(&ctl->arena, "%s?importMissing=true&skipRefused=%s", call.path,
+                                   evd_ctl_has(ctl, EVD_CTL_OPTION_SKIP_REFUSED) ? "true" : "false")
+                        .bytes;
+        enum evd_ctl_exit status = evd_ctl_bulk_upload(ctl, call);
         if (status != EVD_CTL_DONE) return status;
     }
     return evd_ctl_bulk_upload(
@@ -23,12 +28,12 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_load = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE) | EVD_CTL_TAKES(COLUMN) |
              EVD_CTL_TAKES(MEMBER) | EVD_CTL_TAKES(REVIEWER) | EVD_CTL_TAKES(IMPORT) | EVD_CTL_TAKES(SOURCE) |
              EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(DELIMITER) | EVD_CTL_TAKES(ENCODING) |
-             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING) | EVD_CTL_TAKES(DECISION),
+             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING) | EVD_CTL_TAKES(DECISION) | EVD_CTL_TAKES(SKIP_REFUSED),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE),
     .summary = "Load another tool's decisions and answers into a stage.",
     .details = "Reads a spreadsheet, or a reference file from a tool such as Rayyan or ASReview, into an external "
                "stage, all or nothing. For a list from Covidence, give --decision and --reviewer. A row finds its "
-               "study by studyId, or else as an import would match it. It runs "
+               "study by studyId, identifiers, title, or author and year. It runs "
                "as a bulk update, so `bulk-update show`, `cancel` and `undo` apply.",
     .run = load,
 };

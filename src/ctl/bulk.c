@@ -21,6 +21,8 @@ static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
                                                     {"REVIEWER", "reviewerId"},
                                                     {"OLD", "old"},
                                                     {"NEW", "new"},
+                                                    {"OVERWRITES A CORRECTION", "overwritesCorrection"},
+                                                    {"CANDIDATES", "candidateIds"},
                                                     {"HELD BY", "heldBy|lockedBy"},
                                                     {"WHY", "message"}};
     if (json_array_size(lines) > 0) (void)fputc('\n', stdout);
@@ -28,8 +30,10 @@ static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
 }
 
 void evd_ctl_show_decision_counts(struct evd_ctl *ctl, const json_t *report) {
-    static const struct evd_ctl_column columns[] = {
-        {"REVIEWER", "reviewerId"}, {"INCLUDES", "includes"}, {"EXCLUDES", "excludes"}};
+    static const struct evd_ctl_column columns[] = {{"REVIEWER", "reviewerId"},
+                                                    {"INCLUDES", "includes"},
+                                                    {"EXCLUDES", "excludes"},
+                                                    {"MAYBES AMONG INCLUDES", "maybes"}};
     const json_t *counts = json_object_get(report, "reviewers");
     if (json_array_size(counts) > 0) (void)fputc('\n', stdout);
     evd_ctl_show_table(ctl, counts, columns, sizeof columns / sizeof *columns);
@@ -101,6 +105,9 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *resp
         if (!all_rows) show_lines(ctl, json_object_get(summary, "busyStudies"));
     }
     enum evd_ctl_exit status = all_rows ? show_rows(ctl, evd_ctl_member(response->json, "id")) : EVD_CTL_DONE;
+    if (json_integer_value(json_object_get(summary, "overwrittenCorrections")) > 0)
+        evd_ctl_complain(ctl, "Warning: the file overwrites values that were corrected after the import. If it was "
+                              "exported before those corrections, it reverts them.");
     if (status == EVD_CTL_DONE) status = exit_of(ctl, response->json, summary);
     evd_ctl_answer_done(response);
     return status;
@@ -108,8 +115,8 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *resp
 
 static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
     static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_DELIMITER, EVD_CTL_OPTION_ENCODING,
-                                                 EVD_CTL_OPTION_SHEET, EVD_CTL_OPTION_REVIEWER,
-                                                 EVD_CTL_OPTION_DECISION};
+                                                 EVD_CTL_OPTION_SHEET,     EVD_CTL_OPTION_REVIEWER,
+                                                 EVD_CTL_OPTION_DECISION,  EVD_CTL_OPTION_SOURCE};
     static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
                                                    EVD_CTL_OPTION_CODING};
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
@@ -127,6 +134,8 @@ static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
                           evd_text_from(evd_ctl_value_at(ctl, repeated[i], at)));
     call.path = evd_text_copy(&ctl->arena, evd_buffer_text(&path)).bytes;
     enum evd_ctl_exit status = evd_ctl_operation_run(ctl, &call, is_dry ? "Checking" : "Updating", &response);
+    if (status == EVD_CTL_DONE && strcmp(evd_ctl_member(response.json, "kind"), "import") == 0)
+        return evd_ctl_operation_tell(ctl, &response, false);
     return status == EVD_CTL_DONE ? report(ctl, &response, is_dry && !evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) : status;
 }
 

@@ -1,6 +1,9 @@
 #include "evidenced/formats/screening_notes.h"
 
+#include "evidenced/base/buffer.h"
 #include "formats/scan.h"
+
+#include <utf8proc.h>
 
 /* Leaves what follows the last occurrence of the marker, if there is one. */
 static bool skip_past_last(struct evd_text *text, const char *marker) {
@@ -30,7 +33,7 @@ static bool parse_rayyan_votes(struct evd_text text, struct evd_screening_notes 
     bool has_braces = take_token(&text, "{");
     if (has_braces && take_token(&text, "}")) return true;
     do {
-        struct evd_noted_vote vote;
+        struct evd_noted_vote vote = {.note = {0}};
         if (notes->count == EVD_LIMIT_SUMMARY_MEMBERS || !take_quoted(&text, &vote.reviewer) ||
             !(take_token(&text, "=>") || take_token(&text, ":")) || !take_quoted(&text, &vote.decision))
             return false;
@@ -43,16 +46,100 @@ struct evd_text evd_screening_notes_covidence_reason(struct evd_text text) {
     return skip_past_last(&text, "Exclusion reason:") ? strip(until(text, ";\r\n")) : (struct evd_text){0};
 }
 
-bool evd_screening_notes_parse(struct evd_text text, struct evd_screening_notes *notes) {
-    notes->count = 0;
-    notes->reason = EVD_TEXT("");
-    if (contains(text, "ASReview_relevant"))
-        notes->votes[notes->count++] = (struct evd_noted_vote){.decision = EVD_TEXT("relevant")};
-    if (contains(text, "ASReview_irrelevant"))
-        notes->votes[notes->count++] = (struct evd_noted_vote){.decision = EVD_TEXT("irrelevant")};
-    /* Rayyan appends to the notes, so an earlier list is from an earlier review. */
-    if (!skip_past_last(&text, "RAYYAN-INCLUSION:")) return true;
-    if (!parse_rayyan_votes(text, notes)) return false;
-    if (skip_past_last(&text, "RAYYAN-EXCLUSION-REASONS:")) notes->reason = strip(until(text, "|\r\n"));
+/* The UTF-16 unit of a leading `\u00e9`, or 0. */
+static int32_t take_unit(struct evd_text *text) {
+    enum { ESCAPE_BYTES = 6 };
+    int32_t unit = 0;
+    if (!begins(*text, "\\u")) return 0;
+    for (size_t i = 2; i < ESCAPE_BYTES; i++) {
+        if (hex_value(char_at(*text, i)) < 0) return 0;
+        unit = unit * 16 + hex_value(text->bytes[i]);
+    }
+    if (unit != 0) *text = tail(*text, ESCAPE_BYTES);
+    return unit;
+}
+
+/* Appends the content of a JSON or Ruby string as a new line. Ruby's `\#` is not JSON, so no JSON parser reads both. */
+static void add_line(struct evd_buffer *out, struct evd_text text) {
+    enum { HIGH = 0xD800, LOW = 0xDC00, PLANE = 0x10000, REPLACEMENT = 0xFFFD };
+    if (out->size_bytes > 0) evd_buffer_add_byte(out, '\n');
+    while (text.size_bytes > 0 && out->size_bytes <= EVD_LIMIT_LOAD_NOTE_BYTES) {
+        uint8_t bytes[4];
+        int32_t point = take_unit(&text);
+        if (point >= HIGH && point < LOW) point = PLANE + (point - HIGH) * (LOW - HIGH) + take_unit(&text) - LOW;
+        if (point != 0) {
+            evd_buffer_add(out, bytes,
+                           (size_t)utf8proc_encode_char(utf8proc_codepoint_valid(point) ? point : REPLACEMENT, bytes));
+        } else if (consume(&text, "\\r\\n") || consume(&text, "\\n")) {
+            evd_buffer_add_byte(out, '\n');
+        } else if (consume(&text, "\\t")) {
+            evd_buffer_add_byte(out, '\t');
+        } else {
+            if (text.bytes[0] == '\\' && is_among(char_at(text, 1), "\\\"#/")) text = tail(text, 1);
+            evd_buffer_add_byte(out, (uint8_t)text.bytes[0]);
+            text = tail(text, 1);
+        }
+    }
+}
+
+/* `{"Ada"=>["Ask the authors", "No reply"]}` */
+static bool parse_rayyan_notes(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes) {
+    struct evd_text name, line;
+    (void)take_token(&text, "{");
+    if (take_token(&text, "}")) return true;
+    for (size_t people = 0; people == 0 || take_token(&text, ","); people++) {
+        struct evd_buffer note;
+        if (people == EVD_LIMIT_SUMMARY_MEMBERS || !take_quoted(&text, &name) ||
+            !(take_token(&text, "=>") || take_token(&text, ":")))
+            return false;
+        bool is_list = take_token(&text, "[");
+        if (is_list && take_token(&text, "]")) continue;
+        evd_buffer_init(&note, arena, 0);
+        do {
+            if (!take_quoted(&text, &line)) return false;
+            add_line(&note, line);
+        } while (is_list && take_token(&text, ","));
+        if (is_list && !take_token(&text, "]")) return false;
+        size_t at = 0;
+        while (at < notes->count && !evd_text_equal(notes->votes[at].reviewer, name))
+            at++;
+        if (at < notes->count) notes->votes[at].note = evd_buffer_text(&note);
+        notes->notes_without_vote += at == notes->count;
+    }
     return true;
+}
+
+/* In RIS, ASReview writes each of its columns as a note such as `asreview_note: "Too small"`. */
+static struct evd_text asreview_value(struct evd_text text, const char *marker, struct evd_arena *arena) {
+    struct evd_text value;
+    struct evd_buffer out;
+    if (!skip_past_last(&text, marker) || !take_quoted(&text, &value)) return (struct evd_text){0};
+    evd_buffer_init(&out, arena, 0);
+    add_line(&out, value);
+    return evd_buffer_text(&out);
+}
+
+static void parse_asreview(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes) {
+    static const char *const labels[] = {"ASReview_relevant", "ASReview_irrelevant"};
+    struct evd_noted_vote vote = {.reviewer = asreview_value(text, "asreview_user_name:", arena),
+                                  .note = asreview_value(text, "asreview_note:", arena)};
+    if (vote.reviewer.size_bytes == 0) vote.reviewer = asreview_value(text, "asreview_user_email:", arena);
+    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++) {
+        vote.decision = evd_text_from(labels[i] + strlen("ASReview_"));
+        if (contains(text, labels[i])) notes->votes[notes->count++] = vote;
+    }
+    notes->notes_without_vote += notes->count == 0 && vote.note.size_bytes > 0;
+}
+
+bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes) {
+    notes->count = notes->notes_without_vote = 0;
+    notes->reason = EVD_TEXT("");
+    parse_asreview(text, arena, notes);
+    /* Rayyan appends to the notes, so an earlier list is from an earlier review. */
+    if (skip_past_last(&text, "RAYYAN-INCLUSION:")) {
+        struct evd_text reasons = text;
+        if (!parse_rayyan_votes(text, notes)) return false;
+        if (skip_past_last(&reasons, "RAYYAN-EXCLUSION-REASONS:")) notes->reason = strip(until(reasons, "|\r\n"));
+    }
+    return !skip_past_last(&text, "USER-NOTES:") || parse_rayyan_notes(text, arena, notes);
 }

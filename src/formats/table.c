@@ -230,6 +230,7 @@ struct evd_table *evd_table_from_source(struct evd_source *source, const struct 
     if (source->is_zip) table->workbook = evd_workbook_open(source);
     if (source->failed) return NULL;
     struct candidate chosen = source->is_zip ? choose_sheet(table) : choose_delimiter(table);
+    if (source->is_zip && !source->failed) evd_workbook_read_merged(table, chosen.layout);
     if (source->failed || !read_header(table, chosen)) return NULL;
     if (source->is_zip) table->header.sheet = evd_workbook_sheet(table->workbook, chosen.layout)->name;
     return table;
@@ -341,6 +342,7 @@ enum evd_table_next evd_table_next(struct evd_table *table, struct evd_table_row
     bool too_many = table->workbook == NULL && (ignores_empty ? table->width : table->count) > table->header.count;
     while (table->count < table->header.count)
         table->cells[table->count++] = (struct evd_table_cell){.text = EVD_TEXT("")};
+    if (table->merged != NULL && skipped == NULL) evd_merged_cells_fill(table); /* the next call reports a failure */
     for (size_t i = 0; i < table->header.count && table->header.has_escapes; i++)
         join_continuation(table, i);
     *ret_row = (struct evd_table_row){.number = table->row,

@@ -13,6 +13,7 @@ struct evd_table {
     struct evd_table_options options;
     struct evd_table_header header;
     struct evd_workbook *workbook;                     /* NULL for text */
+    struct evd_merged_cells *merged;                   /* NULL: the sheet has none */
     struct evd_text preamble[EVD_TABLE_PREAMBLE_ROWS]; /* first cells of the rows above the header */
     size_t preamble_count;
     bool has_trailing_delimiter; /* data rows end in one, and the header does not */
@@ -51,5 +52,14 @@ const struct evd_sheet *evd_workbook_sheet(const struct evd_workbook *workbook, 
 /** Continue from the first row of this sheet. */
 void evd_workbook_select(struct evd_workbook *workbook, size_t index);
 size_t evd_workbook_offset(const struct evd_workbook *workbook);
+
+/** Read the merged ranges of a sheet into the table. Select the sheet afterwards. */
+void evd_workbook_read_merged(struct evd_table *table, size_t index);
+
+/** Note a merged range such as `B2:B4`, before any data row is read. */
+void evd_merged_cells_add(struct evd_table *table, struct evd_text reference);
+
+/** Give the current, padded data row the values that are merged down into it, and mark cells merged across. */
+void evd_merged_cells_fill(struct evd_table *table);
 
 #endif

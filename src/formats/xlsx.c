@@ -2,6 +2,7 @@
  * Rows of an XLSX workbook. Sheets are streamed from the zip; only shared strings and number formats are held in
  * memory.
  */
+#include "evidenced/formats/number_format.h"
 #include "evidenced/formats/spreadsheet.h"
 #include "formats/table_private.h"
 #include "formats/xml.h"
@@ -18,7 +19,7 @@ enum {
     ALWAYS_INFLATED_BYTES = 16 * 1024 * 1024,
     MAX_DIRECTORY_BYTES = 1024 * 1024,
     NUMBER_BYTES = 64,
-    DATE_FORMAT = 255 /* any other number format is the width that zeros pad it to */
+    BUILTIN_FORMATS = 164
 };
 
 struct evd_workbook {
@@ -33,7 +34,7 @@ struct evd_workbook {
     struct evd_text strings_path, styles_path;
     struct evd_buffer strings, offsets; /* NUL-terminated strings; a uint32_t for each */
     struct evd_buffer value;
-    uint8_t formats[MAX_STYLES], styles[MAX_STYLES]; /* by number format id; by cell style */
+    struct evd_number_format formats[MAX_STYLES], styles[MAX_STYLES]; /* by number format id; by cell style */
     bool is_1904;
 };
 
@@ -192,32 +193,17 @@ static void read_relationships(struct evd_workbook *book, struct evd_text folder
     }
 }
 
-static uint8_t classify_format(struct evd_text code) {
-    if (span(code, "0") == code.size_bytes && code.size_bytes < NUMBER_BYTES) return (uint8_t)code.size_bytes;
-    bool has_day = false, has_month = false;
-    for (size_t at = 0; at < code.size_bytes; at++) { /* outside literals such as "md" and [Red] */
-        char c = code.bytes[at];
-        if (is_among(c, "\"[")) at += 1 + find_any(tail(code, at + 1), c == '[' ? "]" : "\"");
-        if (c == '\\') at++;
-        has_day |= is_among(c, "dD");
-        has_month |= is_among(c, "mM");
-    }
-    return contains(code, "yy") || contains(code, "mmm") || (has_day && has_month) ? DATE_FORMAT : 0;
-}
-
 static void read_styles(struct evd_workbook *book) {
-    static const uint8_t builtin_dates[] = {14, 15, 16, 17, 22, /* East Asian: */ 27, 28, 29, 30, 31, 36, 50,
-                                            51, 54, 56, 57, 58};
     struct evd_xml_event event;
     size_t count = 0;
-    for (size_t i = 0; i < sizeof builtin_dates; i++)
-        book->formats[builtin_dates[i]] = DATE_FORMAT;
+    for (size_t i = 0; i < BUILTIN_FORMATS; i++)
+        book->formats[i] = evd_number_format_builtin(i);
     while (evd_xml_next(book->xml, &event)) {
         size_t id = index_attribute(&event, "numFmtId", MAX_STYLES);
         if (evd_xml_starts(&event, "cellStyleXfs"))
             evd_xml_skip(book->xml, event.depth);
         else if (evd_xml_starts(&event, "numFmt"))
-            book->formats[id] = classify_format(evd_xml_attribute(&event, "formatCode"));
+            book->formats[id] = evd_number_format_parse(evd_xml_attribute(&event, "formatCode"));
         else if (evd_xml_starts(&event, "xf") && count < MAX_STYLES)
             book->styles[count++] = book->formats[id];
     }
@@ -307,6 +293,26 @@ void evd_workbook_select(struct evd_workbook *book, size_t index) {
     (void)open_part(book, book->sheets[index].path.bytes);
 }
 
+/* Merged ranges follow the rows. Most sheets have none, and searching is much faster than parsing. */
+static bool mentions_merged_cells(struct evd_workbook *book) {
+    static const char word[] = "mergeCell";
+    char buffer[8 * EVD_KIB] = {0};
+    for (size_t size; (size = inflate_part(book, buffer + sizeof word, sizeof buffer - sizeof word)) > 0;) {
+        if (memmem(buffer, sizeof word + size, word, strlen(word)) != NULL) return true;
+        memmove(buffer, buffer + size, sizeof word);
+    }
+    return false;
+}
+
+void evd_workbook_read_merged(struct evd_table *table, size_t index) {
+    struct evd_workbook *book = table->workbook;
+    const char *path = book->sheets[index].path.bytes;
+    struct evd_xml_event event;
+    if (!open_part(book, path) || !mentions_merged_cells(book) || !open_part(book, path)) return;
+    while (evd_xml_next(book->xml, &event))
+        if (evd_xml_starts(&event, "mergeCell")) evd_merged_cells_add(table, evd_xml_attribute(&event, "ref"));
+}
+
 size_t evd_workbook_offset(const struct evd_workbook *book) {
     return book->part_bytes == 0 ? 0 : book->source->content.size_bytes * book->read_bytes / book->part_bytes;
 }
@@ -322,34 +328,29 @@ static struct evd_text shared_string(struct evd_workbook *book, struct evd_text 
     return evd_text_from((const char *)book->strings.bytes + offset);
 }
 
-/* Write a number as the spreadsheet shows it. True if it is not an exact integer. */
-static bool print_number(const struct evd_workbook *book, struct evd_text value, uint8_t format,
-                         struct evd_buffer *out) {
-    enum { UNIX_EPOCH_DAY = 25569, DAYS_TO_1904 = 1462, LAST_DAY = 2958465, DAY_SECONDS = 86400 };
+/* Write a number as the spreadsheet shows it. Returns the cell without its text. */
+static struct evd_table_cell print_number(const struct evd_workbook *book, struct evd_text value,
+                                          struct evd_number_format format, struct evd_buffer *out) {
+    struct evd_table_cell cell = {.display = EVD_DISPLAY_SAME};
     char digits[NUMBER_BYTES], *end;
+    size_t start = out->size_bytes;
     (void)snprintf(digits, sizeof digits, EVD_TEXT_FMT, EVD_TEXT_ARG(value));
     double number = strtod(digits, &end);
     if ((size_t)(end - digits) != value.size_bytes) {
         evd_buffer_add_text(out, value);
-    } else if (format == DATE_FORMAT && number >= 1 && number <= LAST_DAY) {
-        time_t seconds = ((time_t)number - UNIX_EPOCH_DAY + (book->is_1904 ? DAYS_TO_1904 : 0)) * DAY_SECONDS;
-        struct tm day;
-        (void)gmtime_r(&seconds, &day);
-        evd_buffer_print(out, "%04d-%02d-%02d", day.tm_year + 1900, day.tm_mon + 1, day.tm_mday);
-        return true;
-    } else {
-        size_t start = out->size_bytes;
-        evd_buffer_print(out, "%0*.15g", format == DATE_FORMAT ? 0 : format, number);
-        return start + span(tail(evd_buffer_text(out), start), "-0123456789") < out->size_bytes;
+        return cell;
     }
-    return false;
+    cell.display = evd_number_format_print(format, number, book->is_1904, out);
+    cell.lost_digits =
+        format.has_date || start + span(tail(evd_buffer_text(out), start), "-0123456789") < out->size_bytes;
+    return cell;
 }
 
 static void read_cell(struct evd_table *table, const struct evd_xml_event *event) {
     struct evd_workbook *book = table->workbook;
     struct evd_text reference = evd_xml_attribute(event, "r"), type = evd_xml_attribute(event, "t");
     bool is_shared = equals(type, "s"), is_number = is_listed(type, "|n"), is_boolean = equals(type, "b");
-    uint8_t format = book->styles[index_attribute(event, "s", MAX_STYLES)];
+    struct evd_number_format format = book->styles[index_attribute(event, "s", MAX_STYLES)];
     size_t column = 0, start = table->storage.size_bytes;
     for (size_t i = 0; i < 3 && is_upper(char_at(reference, i)); i++)
         column = column * 26 + (size_t)(reference.bytes[i] - 'A' + 1);
@@ -364,7 +365,7 @@ static void read_cell(struct evd_table *table, const struct evd_xml_event *event
         if (is_shared) value = shared_string(book, value);
         if (is_boolean) value = evd_text_from(equals(value, "0") ? "FALSE" : "TRUE");
         if (is_number)
-            cell.lost_digits = print_number(book, value, format, &table->storage);
+            cell = print_number(book, value, format, &table->storage);
         else
             evd_buffer_add_text(&table->storage, value);
     }

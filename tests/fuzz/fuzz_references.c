@@ -6,7 +6,9 @@
  */
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/forms/date.h"
 #include "evidenced/formats/csv_write.h"
+#include "evidenced/formats/number_format.h"
 #include "evidenced/formats/references.h"
 #include "evidenced/formats/screening_notes.h"
 
@@ -84,7 +86,18 @@ static void take_row(struct reading *reading, const struct evd_reference_options
     reading->told++;
     if (row->result == EVD_REFERENCE_EMPTY) return;
     struct evd_screening_notes notes;
-    if (evd_screening_notes_parse(row->notes, &notes)) EXPECT(evd_text_is_utf8(notes.reason));
+    struct evd_arena scratch;
+    struct evd_buffer number;
+    evd_arena_init(&scratch, OUT_BYTES);
+    if (evd_screening_notes_parse(row->notes, &scratch, &notes)) EXPECT(evd_text_is_utf8(notes.reason));
+    for (size_t i = 0; i < notes.count; i++)
+        EXPECT(notes.votes[i].note.size_bytes > EVD_LIMIT_LOAD_NOTE_BYTES || evd_text_is_utf8(notes.votes[i].note));
+    /* Mutations seldom survive a zip's checksums, so the title also serves as a number format, and as a date. */
+    evd_buffer_init(&number, &scratch, 0);
+    (void)evd_number_format_print(evd_number_format_parse(row->study.title), (double)row->study.year / 7, false,
+                                  &number);
+    EXPECT(number.size_bytes > 0 && evd_text_is_utf8(evd_date_read(row->study.title, &scratch)));
+    evd_arena_done(&scratch);
     EXPECT(evd_text_is_utf8(evd_screening_notes_covidence_reason(row->notes)));
     texts_of(&row->study, texts);
     for (size_t i = 0; i < TEXTS; i++)

@@ -29,7 +29,7 @@ const valuesOf = (session: Schemas['SessionView']) => Object.fromEntries(session
 
 test('the screening columns of an imported file become votes, and reviewers carry on', async () => {
   const { review, screening, external, ada, ben } = await setUp(1), { admin, path } = review;
-  const file = ['Covidence #,Title,DOI,Ada,Ben,Exclusion reason,Colour', '#1,Rats,10.1/a,No,No,animal STUDY,red', '#2,Mice,,Yes,No,Too small,', '#3,People,10.1/c,1,Maybe,,'];
+  const file = ['Covidence #,Title,DOI,Ada,Ben,Exclusion reason,Colour', '#1,Rats,10.1/a,No,No,animal STUDY,red', '#2,Mice,,Yes,No,Too small,', '#3,People,10.1/c,1,Undecided,,'];
   const columns = [`column=Ada=decision@${ada.id}`, `column=Ben=decision@${ben.id}`];
   await body(admin.finish(`${path}/imports`, fileOf(file.join('\n'))));
   const dry = await external.load(file, ...columns, 'dryRun=true');
@@ -97,7 +97,7 @@ for (const [format, file] of Object.entries({
   await external.load(file, ...members);
   await external.adopt();
   const votes = await Promise.all([ada, ben].flatMap(person => review.studies.map(study => screening.read(person, study))));
-  assert.deepEqual(votes.map(({ own }) => [own?.decision, own?.reason].join()), ['include,', ',', ',', 'exclude,animal', 'exclude,', ',']);
+  assert.deepEqual(votes.map(({ own }) => [own?.decision, own?.reason].join()), ['include,', 'include,', ',', 'exclude,animal', 'exclude,', ',']);
   await verified(review);
 });
 
@@ -241,7 +241,9 @@ test('bad rows and mappings name their cause and load nothing', async () => {
 test('numbers and dates are read as spreadsheets write them, or refused when ambiguous', async () => {
   const cases = [['dose', '1.5e-03', '0.0015'], ['dose', '-1.255E+1', '-12.55'], ['dose', '1.250,75', '1250.75'], ['dose', '1 250', '1250'], ['dose', '0,125', '0.125'],
     ['dose', '1.250', '1.250'], ['dose', '1,250,5'], ['dose', '1e99'], ['dose', '1e'], ['dose', '-'], ['participants', '1e+05', '100000'], ['participants', '1,200', '1200'],
-    ['participants', '1.000'], ['participants', '1,5'], ['begun', '2026/3/1', '2026-03-01'], ['begun', '1.3.2026', '2026-03-01'], ['begun', '1/3/2026'], ['begun', '1.3.26']];
+    ['participants', '1.000'], ['participants', '1,5'], ['begun', '2026/3/1', '2026-03-01'], ['begun', '1.3.2026', '2026-03-01'], ['begun', '1/3/2026'], ['begun', '1.3.26'],
+    ...['25 March 2019', 'Mar. 25th, 2019', '25-MAR-2019', '25/3/2019', '3/25/2019', '2019-03-25 00:00:00', 'Monday, 25th of March 2019'].map(cell => ['begun', cell, '2019-03-25']),
+    ...['March 2019', '25 Mar 19', '31 April 2019', '03-04-2019', '25 March 2019 to 2020'].map(cell => ['begun', cell]), ['dose', '45%'], ['dose', '−·5', '-0.5']];
   const { review, external, ada } = await setUp(cases.length), header = ['dose', 'participants', 'begun'];
   const lines = cases.map(([question, cell], i) => [review.studies[i], ...header.map(name => name === question ? `"${cell}"` : '')].join());
   const { id } = await external.load([`studyId,${header.join()}`, ...lines], `reviewer=${ada.id}`);

@@ -24,6 +24,14 @@ async function rows(review: Review, id: string, query = '') {
   }
 }
 
+test('the preview of an old export names the corrections that it would revert', async () => {
+  const review = await Review.ready(daemon), [study] = review.studies;
+  assert.equal((await bulkUpdate(review, ['studyId,title', `${study},Corrected`])).overwrittenCorrections, undefined);
+  const dry = await bulkUpdate(review, ['studyId,title,journal', `${study},Study 0,`, `${study},,BMJ`], '?dryRun=true');
+  const [{ changes }] = await rows(review, dry.id);
+  assert.deepEqual([dry.overwrittenCorrections, changes[0].overwritesCorrection, changes[1].overwritesCorrection], [1, true, undefined]);
+});
+
 test('a dry run reports what the real run does, and undo reverts it', async () => {
   const review = await Review.ready(daemon);
   await review.addStudies([{ title: 'Twin', customId: '007', journal: 'BMJ' }, { title: 'Twin', customId: '008', year: 2001 }]);

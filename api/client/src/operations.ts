@@ -41,13 +41,15 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
   sourceType?: Schemas['SourceType'];
 };
 
-export type LoadOptions = Omit<ImportOptions, 'skipRefused' | 'labels' | 'source'> & {
+export type LoadOptions = Omit<ImportOptions, 'labels'> & {
+  /** Load nothing, and import the file's studies that the project lacks. Only then do `source` and `skipRefused` apply. */
+  importMissing?: boolean;
   /** What columns hold, as `{ Verdict: 'decision', N: 'question:size' }`. Append `@` and an id for one member's column. */
   targets?: Readonly<Record<string, string>>;
   /** The member id for each reviewer name in the file. */
   members?: Readonly<Record<string, string>>;
   /** What the values of a decision column mean, as `{ 1: 'include', 2: 'exclude' }`. */
-  coding?: Readonly<Record<string, 'include' | 'exclude' | 'undecided'>>;
+  coding?: Readonly<Record<string, 'include' | 'exclude' | 'maybe' | 'undecided'>>;
   /** The member whose work a row holds when it names nobody. */
   reviewer?: string;
   /** The decision of every record, for a file without a decision column. */
@@ -106,7 +108,8 @@ export class Operations {
     const { dryRun, delimiter, encoding, sheet, reviewer, decision, mediaType = mediaTypeOf(file) } = options;
     const [map, column, member, coding] = [options.columns, options.targets, options.members, options.coding]
       .map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
-    const query = { dryRun, delimiter, encoding, sheet, reviewer, decision, map, column, member, coding };
+    const importing = options.importMissing ? { importMissing: true, source: options.source, skipRefused: options.skipRefused } : {};
+    const query = { dryRun, delimiter, encoding, sheet, reviewer, decision, map, column, member, coding, ...importing };
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }
 

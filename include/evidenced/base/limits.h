@@ -97,6 +97,7 @@
 #define EVD_LIMIT_REVIEWER_CLAIMS 100 /* studies in a project; a quarter of that in one stage */
 
 /* Files of references. */
+#define EVD_LIMIT_LOAD_NOTE_BYTES   8000 /* of a decision from another tool, which waits in its study */
 #define EVD_LIMIT_IMPORT_COLUMNS    500
 #define EVD_LIMIT_IMPORT_CELL_BYTES (1 * EVD_MIB) /* of a column nobody reads; a field's own bound is smaller */
 #define EVD_LIMIT_IMPORT_ROW_BYTES  (2 * EVD_MIB) /* the arena of one row */

@@ -6,17 +6,18 @@
 #include "evidenced/base/text.h"
 
 struct evd_noted_vote {
-    struct evd_text reviewer, decision; /* as written; ASReview names no reviewer */
+    struct evd_text reviewer, decision, note; /* the reviewer and the note may be empty */
 };
 
 struct evd_screening_notes {
     struct evd_noted_vote votes[EVD_LIMIT_SUMMARY_MEMBERS];
     size_t count;
     struct evd_text reason; /* for all exclusions */
+    size_t notes_without_vote;
 };
 
-/** The result borrows `text`. False if a list of votes is malformed or too long. */
-bool evd_screening_notes_parse(struct evd_text text, struct evd_screening_notes *notes);
+/** The result borrows `text` and the arena. False if a list of votes or notes is malformed or too long. */
+bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes);
 
 /** The reason in Covidence's `Exclusion reason: Wrong population;`. Borrows. No bytes if there is no such note. */
 struct evd_text evd_screening_notes_covidence_reason(struct evd_text text);

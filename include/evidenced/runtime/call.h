@@ -90,7 +90,7 @@ struct evd_call_cut {
 };
 
 /* A command that commits in several transactions: see evd_call_continue. */
-enum { EVD_PART_ARENAS = 3 };
+enum { EVD_PART_ARENAS = 4 };
 struct evd_parts {
     void *state;                              /* the command's own, in the call's arena */
     struct evd_arena arenas[EVD_PART_ARENAS]; /* kept between attempts, released before the response */

@@ -7,7 +7,7 @@ operations:
     summary: Load decisions and answers from a file
     description: |
       Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
-      file of at most 50 MiB. A row finds its study by `studyId`, or else as an import would match it. A stage that is not
+      file of at most 50 MiB. A row finds its study by `studyId`, or else by its identifiers, external id, title, author and year. A stage that is not
       external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
       is `ValidationFailed`, unless it holds nothing but studies and their `externalId`.
     request: "doi,reviewer,decision\n10.1000/182,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,include\n"
@@ -36,10 +36,11 @@ operations:
     response: {items: [{externalId: "#412", studyId: *study, stageId: *stage}], next: null}
 
 queries:
+  importMissing: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source` and `skipRefused` apply to that import.
   force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.
-  column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason` and `question:ID`. The last three may end in `@` and a member's id."
+  column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason`, `comment` and `question:ID`. The last four may end in `@` and a member's id."
   member: "`NAME=ID`: the member whom the file calls by this name."
-  coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
+  coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude`, `VALUE=maybe` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
   decision: The decision of every record in a file that has no decision column, such as one of Covidence's lists.
   reviewer: The member whose work a row holds when it names no reviewer.
   externalId: Only this id, exactly as it was loaded.

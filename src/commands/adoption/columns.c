@@ -2,6 +2,7 @@
 
 #include "commands/import/import_file.h"
 #include "evidenced/domain/forms/cell.h"
+#include "evidenced/domain/studies/finder.h"
 
 enum { MAPPINGS = EVD_LIMIT_STUDY_LABELS }; /* mapped tags are read as labels */
 
@@ -17,9 +18,12 @@ static const struct {
 } targets[] = {
     [EVD_LOAD_IGNORE] = {"ignore", ""},
     [EVD_LOAD_STUDY_ID] = {"studyId", "studyId"}, /* "Study ID" is another tool's label, such as Smith 2020 */
-    [EVD_LOAD_REVIEWER] = {"reviewer", "reviewer;reviewerId;reviewer id;reviewer_id;reviewer name;screener"},
+    [EVD_LOAD_REVIEWER] =
+        {"reviewer",
+         "reviewer;reviewerId;reviewer id;reviewer_id;reviewer name;screener;asreview_user_name;asreview_user_email"},
     [EVD_LOAD_DECISION] = {"decision", "decision;screening decision;included;label_included;asreview_label"},
     [EVD_LOAD_REASON] = {"reason", "reason;exclusion reason;exclusion_reason;reason for exclusion"},
+    [EVD_LOAD_COMMENT] = {"comment", "asreview_note;asreview_notes;exported_notes_1"},
     [EVD_LOAD_NOTES] = {"notes", ""},
     [EVD_LOAD_EXTERNAL_ID] = {"externalId", "externalId;external id;external_id;Covidence #;record_id"},
 };
@@ -42,8 +46,8 @@ static struct evd_load_column parse_mapping(struct evd_text text) {
         column.target++;
     if (evd_text_starts_with(target, prefix))
         column.question = (struct evd_text){target.bytes + prefix.size_bytes, target.size_bytes - prefix.size_bytes};
-    bool is_personal =
-        column.question.size_bytes > 0 || column.target == EVD_LOAD_DECISION || column.target == EVD_LOAD_REASON;
+    bool is_personal = column.question.size_bytes > 0 || column.target == EVD_LOAD_DECISION ||
+                       column.target == EVD_LOAD_REASON || column.target == EVD_LOAD_COMMENT;
     if ((column.target == EVD_LOAD_QUESTION && !is_personal) ||
         (member.bytes != NULL && !(is_personal && evd_uuid_parse(member, &column.reviewer))))
         column.name.size_bytes = 0;
@@ -69,7 +73,7 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
                 .code = EVD_MALFORMED,
                 .detail = EVD_TEXT(
                     "`column` must be COLUMN=TARGET. The targets are studyId, externalId, reviewer, notes, ignore, "
-                    "decision, reason and question:ID. The last three may end in @ and a member's id."),
+                    "decision, reason, comment and question:ID. The last four may end in @ and a member's id."),
                 .members = EVD_TEXT("\"parameter\":\"column\"")};
     for (size_t i = 0; i < members.count; i++) {
         struct evd_text name = members.texts[i], member = take_suffix(&name, '=');
@@ -82,11 +86,12 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
     }
     for (size_t i = 0; i < codings.count; i++) {
         struct evd_text value = codings.texts[i], word = take_suffix(&value, '=');
-        if (!evd_cell_is(word, "include;exclude;undecided") || value.size_bytes == 0 ||
+        if (!evd_cell_is(word, "include;exclude;maybe;undecided") || value.size_bytes == 0 ||
             !evd_text_equal_ignoring_case(look_up(codings, value), word))
             return (struct evd_outcome){.code = EVD_MALFORMED,
-                                        .detail = EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude or "
-                                                           "VALUE=undecided, with one meaning for each value."),
+                                        .detail =
+                                            EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude, VALUE=maybe or "
+                                                     "VALUE=undecided, with one meaning for each value."),
                                         .members = EVD_TEXT("\"parameter\":\"coding\"")};
     }
     return evd_ok();
@@ -134,18 +139,36 @@ struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call) {
     return (struct evd_load_columns){items, mappings.count + 1};
 }
 
-void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_load_columns columns) {
+static void prefer(const struct evd_call *call, struct evd_load_columns columns, enum evd_load_target target,
+                   const char *name) {
     struct evd_argument mappings = evd_call_argument(call, &evd_parameter_load_column);
     struct evd_load_column *label = NULL, *end = columns.items + columns.count;
     for (struct evd_load_column *column = columns.items; column < end; column++)
-        if (column->target == EVD_LOAD_DECISION && evd_cell_is(column->name, "asreview_label")) label = column;
+        if (column->target == target && evd_cell_is(column->name, name)) label = column;
     for (struct evd_load_column *column = columns.items; column < end && label != NULL; column++) {
         bool is_mapped = look_up(mappings, column->name).bytes != NULL;
-        if (column == label || column->target != EVD_LOAD_DECISION) continue;
+        if (column == label || column->target != target) continue;
         if (!is_mapped) column->target = EVD_LOAD_IGNORE;
         if (is_mapped && evd_uuid_is_nil(column->reviewer) && look_up(mappings, label->name).bytes == NULL)
             label->target = EVD_LOAD_IGNORE;
     }
+}
+
+void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_load_columns columns) {
+    prefer(call, columns, EVD_LOAD_DECISION, "asreview_label");
+    prefer(call, columns, EVD_LOAD_REVIEWER, "asreview_user_name");
+    prefer(call, columns, EVD_LOAD_REVIEWER, "asreview_user_email");
+    prefer(call, columns, EVD_LOAD_COMMENT, "asreview_note");
+}
+
+const char *evd_load_column_label(const struct evd_call *call, const struct evd_load_column *column) {
+    if (column->target == EVD_LOAD_EXTERNAL_ID)
+        return evd_cell_is(column->name, EVD_LABEL_COVIDENCE) ? EVD_LABEL_COVIDENCE : EVD_LABEL_EXTERNAL_ID;
+    bool is_name =
+        evd_cell_is(column->name, "Study ID;study_id;Study;Study name;Author year;Author, year;Author (year)");
+    return is_name && look_up(evd_call_argument(call, &evd_parameter_load_column), column->name).bytes == NULL
+               ? EVD_LABEL_STUDY_NAME
+               : NULL;
 }
 
 struct evd_text evd_load_whole_decision(const struct evd_call *call) {

@@ -14,6 +14,7 @@ enum evd_load_target {
     EVD_LOAD_REVIEWER,
     EVD_LOAD_DECISION,
     EVD_LOAD_REASON,
+    EVD_LOAD_COMMENT,
     EVD_LOAD_NOTES,
     EVD_LOAD_EXTERNAL_ID,
     EVD_LOAD_QUESTION
@@ -37,10 +38,13 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call);
 struct evd_load_column evd_load_column_of(const struct evd_call *call, const struct evd_definition *form,
                                           struct evd_text name);
 
+/** The label (finder.h) in which a study keeps this column's value, or NULL. */
+const char *evd_load_column_label(const struct evd_call *call, const struct evd_load_column *column);
+
 /** The columns of a file that is not a table: the mapped tags, then the notes. */
 struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call);
 
-/** ASReview exports its input's columns too. Its own label replaces their decisions, unless the request maps those. */
+/** ASReview exports its input's columns too. Its own label and user replace them, unless the request maps those. */
 void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_load_columns columns);
 
 /** The decision that the request gives to every row; empty if none. */

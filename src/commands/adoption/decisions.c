@@ -2,6 +2,7 @@
 #include "commands/adoption/adoption.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study_patch.h"
 #include "evidenced/records/keys.h"
 
 struct evd_adoption_problem *evd_adoption_problem_new(const struct evd_adoption *adoption, enum evd_error_code code,
@@ -61,12 +62,15 @@ static void write_decision(const struct evd_adoption *adoption, struct evd_study
                                     .route_stage = external->stage,
                                     .author = external->reviewer,
                                     .verdict = external->verdict,
+                                    .unsure = external->unsure,
+                                    .notes = external->notes,
                                     .reason = reason_id(adoption, external),
                                     .command_id = adoption->command_id,
                                     .decided_at = call->now_ms,
                                     .preview_seq = adoption->profile->preview_seq,
                                     .adopted_by = call->ids.operation};
-    if (decision.reason.size_bytes == 0) decision.notes = external->reason;
+    if (decision.reason.size_bytes == 0)
+        decision.notes = evd_notes_join(external->reason, external->notes, evd_call_arena(call));
     EVD_INSERT_RECORD(call, decision, &decision);
     evd_screening_apply(study, adoption->profile, &decision, evd_call_arena(call));
 }

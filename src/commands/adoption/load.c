@@ -1,8 +1,8 @@
 /*
  * LoadExternalData: a bulk update whose rows come from another tool's spreadsheet or reference file.
  *
- * Without a studyId column the import's reader reads the same rows too, so each finds the study that importing it
- * would.
+ * A row without a studyId gets its study from the finder. If that is not certain, planning looks for the study that
+ * this very record was imported as.
  */
 #include "commands/adoption/source.h"
 #include "evidenced/domain/forms/cell.h"
@@ -11,6 +11,8 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/operation_view.h"
+
+static const struct evd_parameter import_missing = {.name = "importMissing", .kind = EVD_PARAMETER_FLAG};
 
 /* One row while it is parsed. */
 struct parser {
@@ -44,7 +46,13 @@ static struct evd_text copy_text(const struct parser *parser, size_t at, struct 
 
 static evd_uuid reviewer_named(const struct parser *parser, size_t at, struct evd_text name) {
     evd_uuid reviewer = evd_load_reviewer(parser->call, name);
-    if (evd_uuid_is_nil(reviewer)) (void)reject(parser, at, EVD_ERROR_UNMAPPED_REVIEWER);
+    if (!evd_uuid_is_nil(reviewer)) return reviewer;
+    struct evd_bulk_problem *problem = reject(parser, at, EVD_ERROR_UNMAPPED_REVIEWER);
+    if (name.size_bytes > 0) {
+        problem->reviewer_name = evd_text_copy(parser->arena, evd_text_cut(name, EVD_LIMIT_NAME_BYTES));
+        problem->message =
+            evd_text_print(parser->arena, "Say which member \"%s\" is, with `member`.", problem->reviewer_name.bytes);
+    }
     return reviewer;
 }
 
@@ -64,11 +72,13 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     struct evd_load_column column = at < columns.count ? columns.items[at] : (struct evd_load_column){.name = {0}};
     bool is_given = evd_load_whole_decision(parser->call).size_bytes > 0;
     struct evd_text word = is_given ? vote.decision : evd_load_decision(parser->call, &column, vote.decision);
-    if (evd_cell_is(word, "maybe;unsure;undecided;NA;N/A;NaN;NULL")) return;
-    struct evd_external_decision decision = {.stage = parser->call->ids.stage};
+    if (evd_cell_is(word, "undecided;NA;N/A;NaN;NULL")) return;
+    struct evd_external_decision decision = {.stage = parser->call->ids.stage,
+                                             .unsure = evd_cell_is(word, "maybe;unsure")};
+    if (vote.note.size_bytes > 0) decision.notes = copy_text(parser, at, vote.note, EVD_LIMIT_LOAD_NOTE_BYTES);
     decision.reviewer =
         vote.reviewer.size_bytes > 0 ? reviewer_named(parser, at, vote.reviewer) : reviewer_of(parser, at);
-    if (evd_cell_is(word, "include;included;relevant;yes;y;true"))
+    if (decision.unsure || evd_cell_is(word, "include;included;relevant;yes;y;true"))
         decision.verdict = evd_name_of(EVD_VERDICT_INCLUDE);
     else if (evd_cell_is(word, "exclude;excluded;irrelevant;no;n;false"))
         decision.verdict = evd_name_of(EVD_VERDICT_EXCLUDE);
@@ -114,13 +124,49 @@ static void parse_list_entry(const struct parser *parser) {
 static void parse_notes(const struct parser *parser, size_t at) {
     struct evd_screening_notes notes;
     if (evd_load_whole_decision(parser->call).size_bytes > 0) return; /* they are from an earlier review */
-    if (!evd_screening_notes_parse(cell_at(parser, at), &notes))
-        reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
-            evd_text_print(parser->arena, "The list after RAYYAN-INCLUSION is damaged, or has more than %d votes.",
-                           EVD_LIMIT_SUMMARY_MEMBERS);
+    if (!evd_screening_notes_parse(cell_at(parser, at), evd_call_arena(parser->call), &notes))
+        reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message = evd_text_print(
+            parser->arena, "The list after RAYYAN-INCLUSION or USER-NOTES is damaged, or has more than %d names.",
+            EVD_LIMIT_SUMMARY_MEMBERS);
     parser->load->has_noted_votes |= notes.count > 0;
+    parser->load->file.report.notes_without_decision += (int64_t)notes.notes_without_vote;
     for (size_t i = 0; i < notes.count && parser->row->problem == NULL; i++)
         parse_decision(parser, at, notes.votes[i], notes.reason);
+}
+
+/* Adds a comment to the decision of its column's member, or else to all of the row's decisions. */
+static void parse_comment(const struct parser *parser, size_t at) {
+    struct evd_study_patch *patch = parser->row->patch;
+    evd_uuid author = parser->load->columns.items[at].reviewer;
+    bool is_kept = false;
+    for (size_t i = 0; i < patch->decisions.count; i++) {
+        struct evd_external_decision *decision = &patch->decisions.items[i];
+        if (!evd_uuid_is_nil(author) && !evd_uuid_equal(author, decision->reviewer)) continue;
+        decision->notes = copy_text(parser, at, evd_notes_join(decision->notes, cell_at(parser, at), parser->arena),
+                                    EVD_LIMIT_LOAD_NOTE_BYTES);
+        is_kept = true;
+    }
+    parser->load->file.report.notes_without_decision += !is_kept;
+}
+
+/* Refuses a cell whose text is not what its author saw. */
+static void check_cell(const struct parser *parser, size_t at) {
+    const struct evd_load_column *column = &parser->load->columns.items[at];
+    enum evd_cell_display display = parser->source->cells[at].display;
+    if (evd_spreadsheet_is_error(cell_at(parser, at))) (void)reject(parser, at, EVD_ERROR_SPREADSHEET_ERROR);
+    if (display == EVD_DISPLAY_SAME) return;
+    if (display == EVD_DISPLAY_WITH_UNIT && column->target == EVD_LOAD_QUESTION) {
+        int kind = evd_definition_question(parser->load->form, column->question)->kind.value;
+        if (kind == EVD_QUESTION_INTEGER || kind == EVD_QUESTION_DECIMAL) return;
+    }
+    reject(parser, at, EVD_ERROR_UNUSABLE_COLUMN)->message =
+        display == EVD_DISPLAY_MERGED
+            ? EVD_TEXT(
+                  "This cell is merged with the one to its left. Unmerge them, and give each column its own value.")
+            : evd_text_print(parser->arena,
+                             "This cell holds " EVD_TEXT_FMT
+                             ", but its format shows something else. Format it as Text and type it again.",
+                             EVD_TEXT_ARG(cell_at(parser, at)));
 }
 
 static void add_value(const struct parser *parser, size_t at, evd_uuid reviewer, const struct evd_answer *answer) {
@@ -161,33 +207,57 @@ static void parse_answers(const struct parser *parser, size_t first) {
         if (errors.count > 0) {
             struct evd_bulk_problem *problem = reject(parser, positions[i], EVD_ERROR_UNUSABLE_COLUMN);
             problem->code = evd_text_from(errors.items->code);
-            problem->message = evd_text_cut(errors.items->message, EVD_PROBLEM_BYTES);
+            struct evd_text message = evd_text_print(parser->arena, EVD_TEXT_FMT " The cell has \"" EVD_TEXT_FMT "\".",
+                                                     EVD_TEXT_ARG(errors.items->message), EVD_TEXT_ARG(items[i].text));
+            problem->message = evd_text_cut(message, EVD_PROBLEM_BYTES);
         }
         for (size_t at = 0; at < answers.count; at++)
             add_value(parser, positions[i], reviewer_of(parser, first), &answers.items[at]);
     }
 }
 
-static void find_reference(const struct parser *parser) {
+/* The same row as the import reads it; NULL if it reads none. */
+static const struct evd_reference_row *read_reference(const struct parser *parser) {
     struct evd_import_file *references = &parser->load->references;
     struct evd_reference_row *row = &references->row;
     struct evd_table_refusal refusal;
-    enum evd_references_next next = EVD_REFERENCES_ROW;
+    enum evd_references_next next = references->reader == NULL ? EVD_REFERENCES_END : EVD_REFERENCES_ROW;
     while (next == EVD_REFERENCES_ROW && row->last_number < parser->source->number)
         next = evd_references_next(references->reader, row, &refusal);
     if (next == EVD_REFERENCES_REFUSED) parser->load->file.refusal = evd_file_refusal(parser->call, &refusal);
-    if (next != EVD_REFERENCES_ROW || row->number != parser->source->number || row->result == EVD_REFERENCE_EMPTY) {
-        (void)reject(parser, SIZE_MAX, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER);
-    } else if (row->result == EVD_REFERENCE_REFUSED) {
-        (void)reject(parser, row->refusal.column - 1, row->refusal.code);
-    } else { /* a deep copy, because the reader reuses the row's memory */
-        struct evd_image image = evd_bson_encode(&evd_type_study_row, &row->study, parser->arena);
-        parser->row->source = evd_source_record_copy(&row->source, parser->arena);
-        parser->row->reference = EVD_NEW(parser->arena, struct evd_study_row);
-        if (evd_bson_decode(&evd_type_study_row, image.bson, image.size_bytes, parser->arena, parser->row->reference) !=
-            EVD_DECODED)
-            (void)reject(parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG);
+    return next == EVD_REFERENCES_ROW && row->number == parser->source->number && row->result != EVD_REFERENCE_EMPTY
+               ? row
+               : NULL;
+}
+
+static void find_study(const struct parser *parser) {
+    static const struct evd_reference_row no_fields = {.result = EVD_REFERENCE_EMPTY};
+    const struct evd_reference_row *record = read_reference(parser);
+    struct evd_bulk_row *row = parser->row;
+    if (record == NULL) record = &no_fields;
+    if (record->result == EVD_REFERENCE_REFUSED && record->refusal.code != EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER) {
+        (void)reject(parser, record->refusal.column - 1, record->refusal.code);
+        return;
     }
+    struct evd_study study = evd_load_row_study(parser->load, record->study, parser->source->cells, parser->arena);
+    struct evd_found found = evd_finder_find(&parser->load->studies.finder, &study, parser->arena);
+    struct evd_image image = evd_bson_encode(&evd_type_study_row, &record->study, parser->arena);
+    /* Counted whatever is found, so that a resumed upload cuts the same chunks. */
+    parser->load->file.staged_bytes += image.size_bytes;
+    if (found.is_certain) {
+        row->study = found.studies[0];
+        return;
+    }
+    if (record->result != EVD_REFERENCE_READ && study.labels.count == 0 && study.authors.size_bytes == 0)
+        (void)reject(parser, SIZE_MAX, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER);
+    row->candidates.items = evd_arena_copy(parser->arena, found.studies, sizeof found.studies);
+    row->candidates.count = found.count;
+    /* Deep copies, because the reader reuses the row's memory. */
+    row->source = evd_source_record_copy(&record->source, parser->arena);
+    row->reference = EVD_NEW(parser->arena, struct evd_study_row);
+    if (evd_bson_decode(&evd_type_study_row, image.bson, image.size_bytes, parser->arena, row->reference) !=
+        EVD_DECODED)
+        (void)reject(parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG);
 }
 
 static bool read_row(struct evd_call *call, const struct evd_table_row *source, struct evd_bulk_row *row) {
@@ -203,10 +273,10 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
     if (load->file.table == NULL && record->result == EVD_REFERENCE_REFUSED &&
         record->refusal.code != EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER)
         (void)reject(&parser, SIZE_MAX, record->refusal.code);
+    for (size_t at = 0; at < load->columns.count; at++)
+        if (load->columns.items[at].target != EVD_LOAD_IGNORE) check_cell(&parser, at);
     for (size_t at = 0; at < load->columns.count; at++) {
         const struct evd_load_column *column = &load->columns.items[at];
-        if (column->target != EVD_LOAD_IGNORE && evd_spreadsheet_is_error(cell_at(&parser, at)))
-            (void)reject(&parser, at, EVD_ERROR_SPREADSHEET_ERROR);
         if (column->target == EVD_LOAD_QUESTION &&
             evd_load_column_find(load->columns, column->target, column->reviewer) == at)
             parse_answers(&parser, at);
@@ -217,16 +287,19 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
         if (column->target == EVD_LOAD_EXTERNAL_ID) parse_external_id(&parser, at);
     }
     parse_list_entry(&parser);
+    for (size_t at = 0; at < load->columns.count; at++)
+        if (load->columns.items[at].target == EVD_LOAD_COMMENT && cell_at(&parser, at).size_bytes > 0)
+            parse_comment(&parser, at);
     load->has_work |= row->problem != NULL || patch->decisions.count > 0;
     if (row->problem == NULL && patch->decisions.count + patch->external.count == 0) return false;
-    size_t key = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil());
-    if (key == load->columns.count)
-        find_reference(&parser);
-    else if (!evd_uuid_parse(cell_at(&parser, key), &row->study))
-        (void)reject(&parser, key, EVD_ERROR_NOT_A_UUID);
     if (row->problem != NULL) patch->decisions.count = patch->external.count = 0;
     patch->external.items = evd_arena_copy(parser.arena, load->values, patch->external.count * sizeof *load->values);
     load->file.staged_bytes += evd_bson_encode(&evd_type_bulk_row, row, parser.arena).size_bytes;
+    size_t key = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil());
+    if (cell_at(&parser, key).size_bytes == 0)
+        find_study(&parser);
+    else if (!evd_uuid_parse(cell_at(&parser, key), &row->study))
+        (void)reject(&parser, key, EVD_ERROR_NOT_A_UUID);
     return true;
 }
 
@@ -242,6 +315,7 @@ static struct evd_outcome load_parse(struct evd_call *call) {
     struct evd_load *load = call->parts.state = EVD_NEW(call->arena, struct evd_load);
     load->file.layout = &layout;
     load->call = call;
+    load->studies.reading = EVD_IN_STUDY;
     load->values = EVD_NEW_ARRAY(call->arena, struct evd_external_value, EVD_EXTERNAL_VALUES);
     struct evd_outcome outcome = evd_import_file_init(call, &load->references);
     return outcome.code != EVD_OK ? outcome : evd_load_parameters_check(call);
@@ -250,6 +324,10 @@ static struct evd_outcome load_parse(struct evd_call *call) {
 static void load_read(struct evd_call *call) {
     struct evd_load *load = call->parts.state;
     evd_bulk_upload_read(call);
+    if (load->studies.reading != 0) {
+        load->file.next_read = call->parts.committed;
+        evd_load_studies_read(call, &load->studies);
+    }
     load->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     load->form = NULL;
     const struct evd_form *form = load->rules == NULL ? NULL : load->rules->form;
@@ -264,7 +342,19 @@ static struct evd_outcome load_refuse(struct evd_call *call) {
     if (outcome.code != EVD_OK) return outcome;
     if (load->form != NULL && !evd_definition_is_renderable(load->form))
         return evd_outcome_of(EVD_FORM_VERSION_NOT_RENDERABLE);
-    return evd_bulk_upload_refuse(call);
+    if (load->studies.reading != 0) return evd_ok();
+    return evd_call_argument(call, &import_missing).number != 0 ? evd_load_missing_refuse(call)
+                                                                : evd_bulk_upload_refuse(call);
+}
+
+static void load_derive(struct evd_call *call) {
+    const struct evd_load *load = call->parts.state;
+    if (load->studies.reading != 0)
+        evd_call_continue(call);
+    else if (evd_call_argument(call, &import_missing).number != 0)
+        evd_load_missing_derive(call);
+    else
+        evd_bulk_upload_derive(call);
 }
 
 const struct evd_command evd_command_load_external_data = {
@@ -273,11 +363,12 @@ const struct evd_command evd_command_load_external_data = {
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_FENCED, EVD_STAGE_COMPLETED, EVD_FORM_VERSION_NOT_RENDERABLE),
     .query = EVD_QUERY(&evd_parameter_dry_run, &evd_parameter_delimiter, &evd_parameter_encoding, &evd_parameter_sheet,
                        &evd_parameter_map, &evd_parameter_load_column, &evd_parameter_load_member,
-                       &evd_parameter_load_reviewer, &evd_parameter_load_coding, &evd_parameter_load_decision),
+                       &evd_parameter_load_reviewer, &evd_parameter_load_coding, &evd_parameter_load_decision,
+                       &import_missing, &evd_parameter_source, &evd_parameter_skip_refused),
     .references = true,
     .body_limit_bytes = EVD_BULK_FILE_BYTES,
     .parse = load_parse,
     .read = load_read,
     .refuse = load_refuse,
-    .derive = evd_bulk_upload_derive,
+    .derive = load_derive,
 };

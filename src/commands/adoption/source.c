@@ -40,15 +40,67 @@ static struct evd_table_refusal nothing_found(const struct evd_load *load, enum 
     return (struct evd_table_refusal){.code = code, .message = evd_buffer_text(&out)};
 }
 
-void evd_load_read_header(struct evd_call *call, struct evd_bulk_file *file) {
-    struct evd_load *load = call->parts.state;
-    const struct evd_table_header *header = evd_table_header(file->table);
-    struct evd_table_refusal refusal;
+void evd_load_assign_columns(struct evd_load *load) {
+    struct evd_call *call = load->call;
+    const struct evd_table_header *header = evd_table_header(load->file.table);
     load->columns =
         (struct evd_load_columns){EVD_NEW_ARRAY(call->arena, struct evd_load_column, header->count), header->count};
     for (size_t i = 0; i < header->count; i++)
         load->columns.items[i] = evd_load_column_of(call, load->form, header->names[i]);
     evd_load_columns_prefer_asreview(call, load->columns);
+}
+
+static bool is_table(const struct evd_references *reader) {
+    return reader == NULL || evd_cell_is(evd_text_from(evd_references_summary(reader).format), "csv;tsv;xlsx");
+}
+
+static bool open_references(struct evd_load *load, struct evd_table_refusal *refusal) {
+    struct evd_arena *arenas = load->call->parts.arenas;
+    return evd_references_open(load->call->body, &load->references.options, &arenas[EVD_BULK_READER_ARENA],
+                               &arenas[EVD_BULK_ROW_ARENA], &load->references.reader, refusal);
+}
+
+bool evd_load_open_references(struct evd_load *load, bool ignores_all, struct evd_table_refusal *refusal) {
+    struct evd_reference_options *options = &load->references.options;
+    if (!open_references(load, refusal)) return false;
+    if (!is_table(load->references.reader)) {
+        load->file.table = NULL;
+        return true;
+    }
+    struct evd_reference_summary summary = evd_references_summary(load->references.reader);
+    struct evd_column_mapping *mappings =
+        EVD_NEW_ARRAY(load->call->arena, struct evd_column_mapping, options->mapping_count + summary.column_count);
+    size_t count = 0;
+    for (; count < options->mapping_count; count++)
+        mappings[count] = options->mappings[count];
+    for (size_t i = 0; i < summary.column_count; i++) {
+        struct evd_text name = summary.columns[i].column;
+        struct evd_load_column column = evd_load_column_of(load->call, load->form, name);
+        bool is_read = column.target != EVD_LOAD_IGNORE || evd_load_column_label(load->call, &column) != NULL;
+        if (evd_cell_is(summary.columns[i].field, "title")) return true;
+        if (summary.columns[i].field.size_bytes == 0 && name.size_bytes > 0 && (ignores_all || is_read))
+            mappings[count++] = (struct evd_column_mapping){.column = evd_text_copy(load->call->arena, name),
+                                                            .field = EVD_TEXT("ignore")};
+    }
+    options->mappings = mappings;
+    options->mapping_count = count;
+    return open_references(load, refusal);
+}
+
+/* Can rows name their studies although the reference reader refuses the table for this reason? */
+static bool has_other_key(const struct evd_load *load, enum evd_error_code reason) {
+    for (size_t i = 0; i < load->columns.count; i++)
+        if (load->columns.items[i].target == EVD_LOAD_STUDY_ID ||
+            (reason == EVD_ERROR_NO_KNOWN_COLUMN && evd_load_column_label(load->call, &load->columns.items[i]) != NULL))
+            return true;
+    return false;
+}
+
+void evd_load_read_header(struct evd_call *call, struct evd_bulk_file *file) {
+    struct evd_load *load = call->parts.state;
+    const struct evd_table_header *header = evd_table_header(file->table);
+    struct evd_table_refusal refusal;
+    evd_load_assign_columns(load);
     evd_load_columns_use_notes(call, load->columns);
     file->refusal = evd_load_columns_check(call, load->form, load->columns);
     if (file->refusal.code == EVD_OK && !evd_load_columns_have_data(call, load->columns)) {
@@ -58,20 +110,14 @@ void evd_load_read_header(struct evd_call *call, struct evd_bulk_file *file) {
     if (file->refusal.code != EVD_OK) return;
     load->references.options.delimiter = header->delimiter;
     load->references.options.sheet = header->sheet;
-    if (evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil()) == header->count &&
-        !evd_references_open(call->body, &load->references.options, &call->parts.arenas[EVD_BULK_READER_ARENA],
-                             &call->parts.arenas[EVD_BULK_ROW_ARENA], &load->references.reader, &refusal))
+    if (!evd_load_open_references(load, true, &refusal) && !has_other_key(load, refusal.code))
         file->refusal = evd_file_refusal(call, &refusal);
     struct evd_texts *ignored = &file->report.ignored_columns;
     ignored->items = EVD_NEW_ARRAY(call->arena, struct evd_text, header->count);
     for (size_t i = 0; i < header->count; i++)
         if (load->columns.items[i].target == EVD_LOAD_IGNORE && header->names[i].size_bytes > 0 &&
-            !identifies_study(load, header->names[i]))
+            !identifies_study(load, header->names[i]) && evd_load_column_label(call, &load->columns.items[i]) == NULL)
             ignored->items[ignored->count++] = header->names[i];
-}
-
-static bool is_table(const struct evd_references *reader) {
-    return reader == NULL || evd_cell_is(evd_text_from(evd_references_summary(reader).format), "csv;tsv;xlsx");
 }
 
 static bool body_contains(const struct evd_call *call, const char *word) {
@@ -96,8 +142,7 @@ void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file) {
     file->table = NULL;
     file->report.ignored_columns.count = 0;
     evd_arena_reset(&arenas[EVD_BULK_READER_ARENA]);
-    if (!evd_references_open(call->body, &references->options, &arenas[EVD_BULK_READER_ARENA],
-                             &arenas[EVD_BULK_ROW_ARENA], &references->reader, &refusal)) {
+    if (!open_references(load, &refusal)) {
         if (file->refusal.code == EVD_OK) file->refusal = evd_file_refusal(call, &refusal);
     } else if (!is_table(references->reader)) {
         evd_load_columns_use_notes(call, load->columns);

@@ -6,10 +6,23 @@
 #include "commands/adoption/columns.h"
 #include "commands/bulk/file.h"
 #include "commands/import/import_file.h"
+#include "evidenced/domain/studies/finder.h"
+
+enum { EVD_LOAD_FINDER_ARENA = EVD_BULK_ROW_ARENA + 1 }; /* of call->parts */
+
+/* The project's studies, which the first parts of the call read. */
+struct evd_load_studies {
+    struct evd_finder finder;
+    evd_collection reading; /* 0: finished */
+    evd_uuid after;
+    int64_t count;
+};
 
 struct evd_load {
     struct evd_bulk_file file; /* first: the upload's hooks see only this */
     struct evd_load_columns columns;
+    struct evd_load_studies studies;
+    struct evd_table_row row; /* when importing: the latest row of the table */
     struct evd_import_file references;
     struct evd_external_value *values; /* of the current row */
     struct evd_call *call;
@@ -24,6 +37,28 @@ struct evd_load {
     const struct evd_stage_rules *rules;
     const struct evd_definition *form;
 };
+
+/** Set `columns` from the table's header. */
+void evd_load_assign_columns(struct evd_load *load);
+
+/**
+ * Open the reference reader on a table. Without a title column it refuses unknown columns that hold phrases, so it is
+ * told to ignore those that the load reads, or with `ignores_all` every one.
+ */
+bool evd_load_open_references(struct evd_load *load, bool ignores_all, struct evd_table_refusal *refusal);
+
+/* studies.c */
+
+/** Read some more of the project's studies. Fetches, and must precede the reading of definitions. */
+void evd_load_studies_read(struct evd_call *call, struct evd_load_studies *studies);
+
+/** What a row says about its study, for the finder. `cells` is NULL outside a table. Copies only the labels. */
+struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_study_row fields,
+                                    const struct evd_table_cell *cells, struct evd_arena *arena);
+
+/* missing.c: the hooks for importing the studies that the project lacks. */
+struct evd_outcome evd_load_missing_refuse(struct evd_call *call);
+void evd_load_missing_derive(struct evd_call *call);
 
 /* Hooks of the layout. */
 bool evd_load_is_known(const void *context, struct evd_text name);

@@ -54,7 +54,7 @@ types:
     members: {operationId: The operation., since: When it started.}
   external_decision:
     description: A screening decision made in another tool.
-    members: {stageId: The external stage., decision: The verdict., reason: "The reason, as free text."}
+    members: {stageId: The external stage., decision: The verdict., reason: "The reason, as free text.", unsure: "A Maybe, which counts as an Include.", notes: The reviewer's notes.}
   bulk_release_request:
     description: The release of a quarantine.
     members: {reason: For the audit record.}
@@ -67,10 +67,12 @@ types:
       stageId: The stage in which a reviewer has claimed the study.
       claimedUntil: When that claim expires unless it is renewed.
       lockedBy: The operation that has locked the study.
+      candidateIds: Up to five studies that an ambiguous row may mean.
+      reviewerName: The name that is mapped to no member.
       heldBy: The study that holds the identifier, or gets it in an earlier row.
   decision_count:
     description: One reviewer's screening decisions.
-    members: {reviewerId: The member., includes: Decisions to include., excludes: Decisions to exclude.}
+    members: {reviewerId: The member., includes: Decisions to include., excludes: Decisions to exclude., maybes: The Maybes among the includes.}
   bulk_report:
     description: The summary of a bulk update.
     members:
@@ -78,6 +80,8 @@ types:
       fileBytes: Its size.
       ignoredColumns: Columns that were not read.
       reviewers: The decisions in the file's valid rows, new or not, for the first 500 reviewers.
+      overwrittenCorrections: Studies in which the file replaces a value that was corrected or filled in after the import. An old export does that.
+      notesWithoutDecision: Notes that were not loaded, because their author has no decision in that row.
       planDigest: A digest of the planned results.
       changed: Studies that the plan changes.
       unchanged: Studies that already have the file's values.
@@ -102,7 +106,7 @@ types:
       releaseReason: Why they did.
   field_change_view:
     description: One value that changes.
-    members: {field: "A field of the study, `decision`, `externalId` or `question:ID`.", stageId: The stage of a decision., old: The value before., new: The value after.}
+    members: {field: "A field of the study, `decision`, `externalId` or `question:ID`.", stageId: The stage of a decision., old: The value before., new: The value after., overwritesCorrection: The old value was corrected or filled in after the import.}
   bulk_row_view:
     description: The plan for one study, or a refused row.
     members: {row: The first row that names the study., result: What happens to it., changes: The values that differ., problem: Why it prevents the update.}

@@ -129,6 +129,21 @@ static evd_uuid chunk_id(const struct evd_call *call, const struct evd_bulk_stat
     return evd_import_batch_id(call->ids.operation, (uint64_t)state->next_chunk);
 }
 
+static struct evd_bulk_problem *match_problem(const struct evd_bulk_row *row, const struct evd_match *match,
+                                              struct evd_arena *arena) {
+    bool is_refused = match->result == EVD_ROW_REFUSED && match->code != EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER;
+    enum evd_error_code code = row->candidates.count > 0 ? EVD_ERROR_AMBIGUOUS_MATCH : EVD_ERROR_UNMATCHED_ROW;
+    struct evd_bulk_problem *problem = evd_bulk_problem_new(arena, is_refused ? match->code : code, NULL);
+    problem->candidates = row->candidates;
+    if (is_refused || row->candidates.count == 0) return problem;
+    problem->message =
+        evd_text_from(row->candidates.count > 1 ? "Several studies fit this row. Merge them if they are duplicates, or "
+                                                  "add the right one's DOI or studyId to the row."
+                                                : "A study fits this row only in part. If it is the same, correct the "
+                                                  "row or add its studyId. If not, import the row as a search result.");
+    return problem;
+}
+
 /* Finds the studies of rows that have a reference instead of an id. */
 static void match_references(struct evd_call *call, struct evd_bulk_batch *batch) {
     struct evd_study_rows references = {.count = 0};
@@ -143,7 +158,6 @@ static void match_references(struct evd_call *call, struct evd_bulk_batch *batch
     if (references.count == 0) return;
     evd_study_rows_fetch(&references);
     evd_matcher_init(&matcher, evd_call_arena(call), batch->count, true);
-    matcher.only_finds = true;
     (void)evd_study_rows_match(&references, &matcher);
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_match *match = &references.items[i].match;
@@ -151,8 +165,7 @@ static void match_references(struct evd_call *call, struct evd_bulk_batch *batch
         if (match->is_stored)
             row->study = match->study;
         else if (row->reference != NULL && row->problem == NULL)
-            row->problem = evd_bulk_problem_new(
-                evd_call_arena(call), match->result == EVD_ROW_REFUSED ? match->code : EVD_ERROR_UNMATCHED_ROW, NULL);
+            row->problem = match_problem(row, match, evd_call_arena(call));
     }
 }
 
@@ -203,6 +216,8 @@ static void read_rows(struct evd_call *call, struct evd_phase_step *step) {
         const struct evd_bulk_row *row = &batch->rows[i];
         evd_bulk_want(call, batch, EVD_IN_BULK_CHANGE, evd_bulk_change_id(call->ids.operation, row->study));
         evd_bulk_want_deciders(call, batch, row->patch);
+        if (row->patch->fields != 0 && batch->studies[i] != NULL && batch->studies[i]->metadata_seq > 0)
+            evd_bulk_want(call, batch, EVD_IN_CITATION, row->study); /* a study has the id of its first citation */
     }
 }
 
@@ -226,6 +241,17 @@ static struct evd_bulk_problem *keep_edits(const struct evd_study *study, struct
     return NULL;
 }
 
+/* A file does not say when it was exported, so every correction that it overwrites is reported. */
+static void count_corrections(struct evd_phase_step *step, struct evd_bulk_change *change,
+                              const struct evd_study *study) {
+    const struct evd_citation *first = evd_bulk_related(step->reads, EVD_IN_CITATION, study->base.id);
+    struct evd_bulk_report *report = evd_bulk_report_of(step);
+    report->overwritten_corrections -= change->corrected_fields != 0;
+    change->corrected_fields =
+        change->after->fields & evd_study_corrected_fields(study, first == NULL ? NULL : first->record);
+    report->overwritten_corrections += change->corrected_fields != 0;
+}
+
 static struct evd_bulk_problem *fold_row(struct evd_call *call, struct evd_phase_step *step,
                                          const struct evd_bulk_row *row, struct evd_bulk_change *change,
                                          const struct evd_study *study) {
@@ -242,14 +268,16 @@ static struct evd_bulk_problem *fold_row(struct evd_call *call, struct evd_phase
     struct evd_bulk_problem *problem = check_deciders(call, step, row->patch);
     if (problem != NULL) return problem;
     const struct evd_study *so_far = change->after == NULL ? study : evd_study_patched(study, change->after, arena);
-    if (evd_study_patch_overwrites(so_far, row->patch) ||
+    struct evd_study_patch patch = *row->patch;
+    if (!evd_study_patch_join_decisions(so_far, &patch, arena) ||
         (change->after != NULL && overwrites_unseen_decision(change, study)))
         return evd_bulk_problem_new(arena, EVD_ERROR_EXISTING_DECISION, "decision");
-    struct evd_study_patch patch = *row->patch;
     problem = keep_edits(so_far, &patch, arena);
     if (problem != NULL) return problem;
     if (change->row == 0) change->row = row->row;
-    return compute(call, step, change, study, evd_study_patched(so_far, &patch, arena));
+    problem = compute(call, step, change, study, evd_study_patched(so_far, &patch, arena));
+    if (problem == NULL && patch.fields != 0) count_corrections(step, change, study);
+    return problem;
 }
 
 static void refuse_row(struct evd_call *call, struct evd_phase_step *step, const struct evd_bulk_row *row,

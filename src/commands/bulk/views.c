@@ -3,6 +3,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/studies/external.h"
+#include "evidenced/domain/studies/study_patch.h"
 #include "evidenced/records/json.h"
 
 static struct evd_text field_text(struct evd_arena *arena, const struct evd_study_row *values, size_t field) {
@@ -12,8 +13,10 @@ static struct evd_text field_text(struct evd_arena *arena, const struct evd_stud
 
 static struct evd_text decision_text(struct evd_arena *arena, const struct evd_external_decision *decision) {
     struct evd_text verdict = evd_name_text(&evd_names_verdict, decision->verdict);
-    if (decision->reason.size_bytes == 0) return verdict;
-    return evd_text_print(arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(verdict), EVD_TEXT_ARG(decision->reason));
+    struct evd_text detail = evd_notes_join(decision->reason, decision->notes, arena);
+    if (decision->unsure) verdict = EVD_TEXT("maybe");
+    if (detail.size_bytes == 0) return verdict;
+    return evd_text_print(arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(verdict), EVD_TEXT_ARG(detail));
 }
 
 static struct evd_field_change_view value_change(struct evd_arena *arena, const struct evd_external_value *edit) {
@@ -48,7 +51,8 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
             view->changes.items[view->changes.count++] =
                 (struct evd_field_change_view){.field = evd_text_from(evd_study_field_name(i)),
                                                .before = field_text(arena, before->values, i),
-                                               .after = field_text(arena, after->values, i)};
+                                               .after = field_text(arena, after->values, i),
+                                               .overwrites_correction = (change->corrected_fields & 1U << i) != 0};
     for (size_t i = 0; i < after->decisions.count; i++)
         view->changes.items[view->changes.count++] =
             (struct evd_field_change_view){.field = EVD_TEXT("decision"),

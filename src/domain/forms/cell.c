@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/forms/date.h"
 #include "evidenced/domain/forms/number.h"
 
 enum { LIST_ITEMS = 500 };
@@ -134,17 +135,6 @@ static struct evd_answer_value series_of(struct evd_cell cell, struct evd_errors
                                      .points = {points, list.count}};
 }
 
-/* 2026/3/1 and 1.3.2026 as 2026-03-01. 1/3/2026 is ambiguous and stays as it is. */
-static struct evd_text plain_date(struct evd_text text, struct evd_arena *arena) {
-    char separator = memchr(text.bytes, '/', text.size_bytes) != NULL ? '/' : '.';
-    struct evd_text rest = text, first = next_part(&rest, separator), month = next_part(&rest, separator);
-    struct evd_text year = first.size_bytes == 4 ? first : rest, day = first.size_bytes == 4 ? rest : first;
-    if (month.size_bytes == 0 || (separator == '/' && first.size_bytes != 4)) return text;
-    return evd_text_print(arena, EVD_TEXT_FMT "-%s" EVD_TEXT_FMT "-%s" EVD_TEXT_FMT, EVD_TEXT_ARG(year),
-                          month.size_bytes == 1 ? "0" : "", EVD_TEXT_ARG(month), day.size_bytes == 1 ? "0" : "",
-                          EVD_TEXT_ARG(day));
-}
-
 /* What cannot be converted stays text, for the check to describe. */
 static struct evd_answer_value value_of(const struct evd_cells *row, struct evd_cell cell, struct evd_errors *errors) {
     int kind = cell.question->kind.value;
@@ -158,7 +148,7 @@ static struct evd_answer_value value_of(const struct evd_cells *row, struct evd_
         return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list_of(cell, errors)};
     if (kind == EVD_QUESTION_REFERENCE) return references_of(row, cell, errors);
     if (kind == EVD_QUESTION_SERIES) return series_of(cell, errors);
-    if (kind == EVD_QUESTION_DATE) cell.text = plain_date(cell.text, errors->arena);
+    if (kind == EVD_QUESTION_DATE) cell.text = evd_date_read(cell.text, errors->arena);
     return (struct evd_answer_value){.kind = EVD_ANSWER_TEXT,
                                      .text = option_id(cell.question, cell.text, errors->arena)};
 }

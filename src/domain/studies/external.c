@@ -15,6 +15,7 @@ void evd_decision_counts_add(struct evd_decision_count **items, size_t *count,
         *items = evd_list_put(arena, *items, count, sizeof **items, NULL,
                               &(struct evd_decision_count){.reviewer = decision->reviewer});
     (*items)[at].includes += decision->verdict.value == EVD_VERDICT_INCLUDE;
+    (*items)[at].maybes += decision->unsure;
     (*items)[at].excludes += decision->verdict.value == EVD_VERDICT_EXCLUDE;
 }
 

@@ -43,7 +43,8 @@ static const struct evd_external_decision *find_decision(const struct evd_study 
 }
 
 static bool decisions_agree(const struct evd_external_decision *a, const struct evd_external_decision *b) {
-    return a->verdict.value == b->verdict.value && evd_text_equal(a->reason, b->reason);
+    return a->verdict.value == b->verdict.value && a->unsure == b->unsure && evd_text_equal(a->reason, b->reason) &&
+           evd_text_equal(a->notes, b->notes);
 }
 
 /* Decisions stay sorted, so that the inverse patch restores the same bytes. */
@@ -111,6 +112,44 @@ bool evd_study_patch_overwrites(const struct evd_study *study, const struct evd_
         if (old != NULL && decision->verdict.value != 0 && !decisions_agree(old, decision)) return true;
     }
     return false;
+}
+
+static bool has_note(struct evd_text notes, struct evd_text note) {
+    return note.size_bytes == 0 ||
+           (notes.size_bytes > 0 && memmem(notes.bytes, notes.size_bytes, note.bytes, note.size_bytes) != NULL);
+}
+
+struct evd_text evd_notes_join(struct evd_text first, struct evd_text second, struct evd_arena *arena) {
+    if (has_note(first, second)) return first;
+    if (has_note(second, first)) return second;
+    return evd_text_print(arena, EVD_TEXT_FMT "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
+}
+
+bool evd_study_patch_join_decisions(const struct evd_study *study, struct evd_study_patch *patch,
+                                    struct evd_arena *arena) {
+    if (patch->decisions.count == 0) return true;
+    struct evd_external_decision *joined =
+        evd_arena_copy(arena, patch->decisions.items, patch->decisions.count * sizeof *joined);
+    for (struct evd_external_decision *decision = joined; decision < joined + patch->decisions.count; decision++) {
+        const struct evd_external_decision *old = find_decision(study, decision);
+        if (old == NULL || decision->verdict.value == 0) continue;
+        if (old->verdict.value != decision->verdict.value || old->unsure != decision->unsure) return false;
+        if (old->reason.size_bytes > 0) {
+            if (decision->reason.size_bytes > 0 && !evd_text_equal_ignoring_case(old->reason, decision->reason))
+                return false;
+            decision->reason = old->reason;
+        }
+        decision->notes = evd_notes_join(old->notes, decision->notes, arena);
+        if (decision->notes.size_bytes > EVD_LIMIT_LOAD_NOTE_BYTES) return false;
+    }
+    patch->decisions.items = joined;
+    return true;
+}
+
+unsigned evd_study_corrected_fields(const struct evd_study *study, const struct evd_study_row *imported) {
+    const struct evd_study_row row = evd_study_row_of(study);
+    if (study->metadata_seq == 0) return 0;
+    return imported == NULL ? evd_study_row_fields(&row) : EVD_FIELDS_ALL & ~evd_study_row_equal_fields(&row, imported);
 }
 
 static bool equal_without_returns(struct evd_text a, struct evd_text b) {

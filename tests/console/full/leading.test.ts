@@ -58,7 +58,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await sees(page, 'This is the team size now');
   await page.goBack();
   await page.getByLabel('The work was done in').selectOption('Covidence');
-  await attach(page, 'included.csv', 'Title,DOI,Covidence #\nNaps,10.5555/Naps,#1\n');
+  await attach(page, 'included.csv', 'Title,Year\nNaps,2020\n');
   await page.getByLabel('the studies in this list').selectOption('include');
   await page.getByLabel('Whose work is it?').selectOption(admin.id);
   await click(page, 'Check the file');
@@ -195,4 +195,27 @@ story('a stage opens again when moving in is finished without a file', async () 
   const page = await open(review.admin, `/projects/${review.project}/move-in`);
   for (const button of ['Move in here', 'Show the totals', 'Finish moving in']) await click(page, button);
   await sees(page, 'This stage is open for work');
+});
+
+story('moving in asks about names and doubtful rows, and a bulk update warns before it reverts a correction', async () => {
+  const review = await Review.create(daemon), { admin } = review;
+  await review.addStudies([{ title: 'Naps' }, { title: 'Editorial', year: 2018 }, { title: 'Editorial', year: 2019 }]);
+  const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
+  const page = await open(admin, `/projects/${review.project}/move-in/${stage}`);
+  await page.getByLabel('The work was done in').selectOption('ASReview');
+  await attach(page, 'team.csv', 'title,asreview_label,asreview_user_name\nNaps,1,Ada\nEditorial,0,Ada\n');
+  await click(page, 'Check the file');
+  await page.locator('[name="member:Ada"]').selectOption(admin.id);
+  await click(page, 'Check the file');
+  await sees(page, 'Row 3: Several studies fit');
+  await audit(page, 'leading-doubtful-rows');
+
+  await body(admin.post(`${review.path}/studies/${review.studies[0]}/correction`, { metadataVersion: 0, set: { title: 'Naps at noon' } }));
+  await visit(page, 'Import');
+  await click(page, 'Bulk update');
+  await sees(page, 'Either every study');
+  await attach(page, 'old.csv', `studyId,title\n${review.studies[0]},Naps\n`);
+  await click(page, 'Check the file');
+  await sees(page, 'Overwrites a correction');
+  await audit(page, 'leading-old-export');
 });

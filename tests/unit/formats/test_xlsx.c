@@ -1,6 +1,7 @@
 /*
  * XLSX: cell types, the choice of sheet, and the bounds on inflated size.
  */
+#include "evidenced/formats/number_format.h"
 #include "reading.h"
 
 #include <zip.h>
@@ -61,6 +62,41 @@ START_TEST(errors_and_dates_are_not_data) {
         &(struct evd_reference_options){0},
         "2 title=A warning spreadsheetError 3 Custom ID warning convertedToDate 2 Issue\n"
         "3 title=B issue=4 warning lostDigits 3 Custom ID\n");
+}
+END_TEST
+
+START_TEST(number_formats_are_applied_or_flagged) {
+    static const struct {
+        const char *code;
+        double number;
+        const char *text;
+        enum evd_cell_display display;
+    } cases[] = {{"0%", 0.07, "7%", EVD_DISPLAY_SAME},
+                 {"0.0%;[Red]-0.0%", -0.4567, "-45.67%", EVD_DISPLAY_SAME},
+                 {"General", 1.5, "1.5", EVD_DISPLAY_SAME},
+                 {"#,##0.00_);(#,##0.00)", 1234.5, "1234.5", EVD_DISPLAY_SAME},
+                 {"hh:mm", 0.354166666666666, "08:30", EVD_DISPLAY_SAME},
+                 {"[$-409]h:mm\\ AM/PM;@", 0.75, "6:00 PM", EVD_DISPLAY_SAME},
+                 {"[h]:mm:ss", 1.5, "36:00:00", EVD_DISPLAY_SAME},
+                 {"mm:ss", 0.003125, "04:30", EVD_DISPLAY_SAME},
+                 {"DD/MM/YYYY HH:MM", 43549.5, "2019-03-25 12:00", EVD_DISPLAY_SAME},
+                 {"0\"%\"", 45, "45", EVD_DISPLAY_WITH_UNIT},
+                 {"0 \"days\"", 3, "3", EVD_DISPLAY_WITH_UNIT},
+                 {"# ?/?", 0.5, "0.5", EVD_DISPLAY_DIFFERENT},
+                 {"0.0,", 1500, "1500", EVD_DISPLAY_DIFFERENT},
+                 {"mmm-yy", 43525, "2019-03-01", EVD_DISPLAY_DIFFERENT},
+                 {"h:mm", 1e300, "1e+300", EVD_DISPLAY_DIFFERENT}};
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_buffer out;
+        evd_buffer_init(&out, &arena, 0);
+        enum evd_cell_display display = evd_number_format_print(evd_number_format_parse(evd_text_from(cases[i].code)),
+                                                                cases[i].number, false, &out);
+        ck_assert_str_eq(evd_text_copy(&arena, evd_buffer_text(&out)).bytes, cases[i].text);
+        ck_assert_msg(display == cases[i].display, "%s", cases[i].code);
+    }
+    evd_arena_done(&arena);
 }
 END_TEST
 
@@ -130,6 +166,6 @@ START_TEST(a_huge_zip_directory_is_refused_before_it_is_loaded) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: XLSX", errors_and_dates_are_not_data, cells_are_read_as_the_spreadsheet_shows_them,
-              one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
+EVD_TEST_MAIN("formats: XLSX", number_formats_are_applied_or_flagged, errors_and_dates_are_not_data,
+              cells_are_read_as_the_spreadsheet_shows_them, one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
               a_zip_bomb_is_refused_even_if_it_lies_about_its_size, a_huge_zip_directory_is_refused_before_it_is_loaded)

@@ -8,8 +8,13 @@ export function DecisionCounts({ reviewers = [] }: { reviewers?: Schemas['Decisi
   if (reviewers.length === 0) return null;
   return (
     <Table
-      columns={['Reviewer', 'Included', 'Excluded']}
-      rows={reviewers.map(({ reviewerId, includes, excludes }) => [nameOf(reviewerId, members), includes, excludes])}
+      columns={['Reviewer', 'Included', 'Excluded', 'Maybe']}
+      rows={reviewers.map(({ reviewerId, includes, excludes, maybes = 0 }) => [
+        nameOf(reviewerId, members),
+        includes - maybes,
+        excludes,
+        maybes,
+      ])}
     />
   );
 }

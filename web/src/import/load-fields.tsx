@@ -17,9 +17,10 @@ const MAX_FILE_BYTES = 50 * 1024 * 1024;
 
 const TOOLS = {
   Rayyan: 'Export as RIS or CSV, with the decisions included.',
-  Covidence: 'Export each list as a file of its own, and load them one after another.',
+  Covidence: 'Export each list, or the extracted data, as a file of its own, and load them one after another.',
   ASReview: 'Export the labelled records as CSV, Excel or RIS.',
-  'A spreadsheet': 'One row per study, with its title or DOI, and columns of decisions or answers.',
+  'A spreadsheet':
+    'One row per study or arm, with its title, DOI or author and year, and columns of decisions or answers.',
 };
 
 export function loadOptions(data: FormData): LoadOptions {
@@ -43,11 +44,13 @@ function TargetOptions({ stage: { formId, profileId } }: { stage: Stage }) {
   );
   return (
     <optgroup label="Reviewers’ work">
+      <option value="externalId">The study’s number in the other tool</option>
       <option value="reviewer">Reviewer’s name</option>
       {profileId && (
         <>
           <option value="decision">Decision</option>
           <option value="reason">Exclusion reason</option>
+          <option value="comment">Note on the decision</option>
           {members.map(({ investigatorId: id }) => (
             <option value={`decision@${id}`}>Decision of {nameOf(id, members)}</option>
           ))}
@@ -60,16 +63,24 @@ function TargetOptions({ stage: { formId, profileId } }: { stage: Stage }) {
   );
 }
 
-export function LoadFields({ stage, columns }: { stage: Stage; columns: ReturnType<typeof useReading> }) {
+type Props = {
+  stage: Stage;
+  columns: ReturnType<typeof useReading>;
+  /** The reviewers that the file is known to name. */
+  names: string[];
+  onNames: (names: string[]) => void;
+};
+
+export function LoadFields({ stage, columns, names, onNames }: Props) {
   const { api, link } = useProject();
   const [tool, setTool] = useState<keyof typeof TOOLS>(stage.profileId ? 'Rayyan' : 'A spreadsheet');
-  const [names, setNames] = useState<string[]>([]);
   const size = useRead(['team size', stage.id], () => readTeamSize(api, stage));
+  const isList = tool === 'Covidence' && Boolean(stage.profileId);
   const hasNames = tool === 'Rayyan' || tool === 'A spreadsheet';
 
   async function choose(file?: File) {
     columns.forget();
-    setNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
+    onNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
   }
 
   return (
@@ -81,7 +92,7 @@ export function LoadFields({ stage, columns }: { stage: Stage; columns: ReturnTy
           ))}
         </select>
       </Field>
-      {!hasNames && size.value && size.value !== 'solo' && (
+      {!hasNames && stage.profileId && size.value && size.value !== 'solo' && (
         <Note tone="warn">
           <p>
             {tool} exports one decision per study, and this stage needs two. If those decisions are final,{' '}
@@ -92,7 +103,7 @@ export function LoadFields({ stage, columns }: { stage: Stage; columns: ReturnTy
       <Field label="File">
         <input type="file" name="file" required onChange={(event) => choose(event.currentTarget.files?.[0])} />
       </Field>
-      {tool === 'Covidence' && (
+      {isList && (
         <Field label="At this stage, the studies in this list were">
           <select name="decision" required>
             <option value="">Choose…</option>
@@ -103,13 +114,13 @@ export function LoadFields({ stage, columns }: { stage: Stage; columns: ReturnTy
       )}
       {tool !== 'Rayyan' && (
         <Field label="Whose work is it?">
-          <select name="reviewer" required={!hasNames}>
-            <option value="">{hasNames ? 'The file says so' : 'Choose a member…'}</option>
+          <select name="reviewer" required={isList}>
+            <option value="">{!isList ? 'The file says so' : 'Choose a member…'}</option>
             <MemberOptions />
           </select>
         </Field>
       )}
-      {hasNames && (
+      {(hasNames || names.length > 0) && (
         <fieldset class="stack">
           <legend>Who is who in the file?</legend>
           <Mapping group="member" keys={names} another="A reviewer’s name, as the file spells it">
@@ -129,6 +140,7 @@ export function LoadFields({ stage, columns }: { stage: Stage; columns: ReturnTy
               <option value="">Choose its meaning…</option>
               <option value="include">Include</option>
               <option value="exclude">Exclude</option>
+              <option value="maybe">Maybe</option>
               <option value="undecided">No decision</option>
             </>
           )}

@@ -8,36 +8,47 @@ import { count } from '../ui/format';
 import { Note, Page, Totals } from '../ui/layout';
 import { Cutover } from './cutover';
 import { DecisionCounts } from './decision-counts';
-import { readingOptions } from './file-options';
 import { LoadFields, loadOptions } from './load-fields';
 import { useReading } from './reading-options';
-import { sentenceOf } from '../refusals';
-
-const UNKNOWN_DECISION = 'This decision is not understood. Give the meaning of each code, or choose the other list.';
+import { NewStudies } from './new-studies';
+import { LoadProblem } from './load-problem';
 
 function LoadReport({ operation }: { operation: OperationView }) {
   if (operation.kind === 'import')
     return (
       <>
         <Note>
-          Some of these studies are not in the project yet, so the file is first imported as a search result.
-          {operation.counts.matched > 0 && ' PRISMA will count the records that are already present as duplicates.'}
+          These studies are not in the project yet. They are imported first, and PRISMA counts each once as a search
+          result. If you expected none, check their titles in the file.
         </Note>
         <ImportReport operation={operation} />
+        {operation.counts.added > 0 && <NewStudies operation={operation.id} />}
       </>
     );
   if (!operation.result?.bulkUpdate) return null;
-  const { changed, unchanged, refused, reviewers, refusals = [], ignoredColumns = [] } = operation.result.bulkUpdate;
+  const {
+    changed,
+    unchanged,
+    refused,
+    reviewers,
+    refusals = [],
+    ignoredColumns = [],
+    notesWithoutDecision = 0,
+  } = operation.result.bulkUpdate;
   return (
     <>
       <Totals values={{ 'Studies with changes': changed, 'Loaded before': unchanged, 'Rows with problems': refused }} />
       <DecisionCounts reviewers={reviewers} />
       {ignoredColumns.length > 0 && <small>Columns that were not read: {ignoredColumns.join(', ')}</small>}
-      {refusals.map(({ row, code, message }) => (
-        <p class="error">
-          Row {row}: {code === 'notADecision' ? UNKNOWN_DECISION : (sentenceOf(code) ?? message)}
-        </p>
+      {notesWithoutDecision > 0 && (
+        <Note tone="warn">
+          {count(notesWithoutDecision, 'note belongs', 'notes belong')} to no decision and will not be kept.
+        </Note>
+      )}
+      {refusals.map((problem) => (
+        <LoadProblem key={problem.row} problem={problem} />
       ))}
+      {refused > refusals.length && <small>Only the first {refusals.length} problems are listed.</small>}
     </>
   );
 }
@@ -52,18 +63,23 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
   const columns = useReading();
   const [changes, setChanges] = useState(0);
+  const [names, setNames] = useState<string[]>([]);
   const { operations } = api.client;
 
   const send: UploadProps['send'] = async (file, data, options, previewed) => {
     const load = (dryRun: boolean) =>
       operations.loadExternalData(api.project, stage.id, file, { ...options, ...loadOptions(data), dryRun });
     if (previewed?.kind === 'bulkUpdate') return load(false);
-    const references = { ...options, ...readingOptions(data), source: textOf(data, 'source') };
-    const imported = columns.learn(await operations.importFile(api.project, file, references));
+    const references = { ...options, ...loadOptions(data), importMissing: true, source: textOf(data, 'source') };
+    const imported = columns.learn(await operations.loadExternalData(api.project, stage.id, file, references));
     const added = imported.outcome === 'Done' && imported.operation.counts.added > 0;
     // A file that is no list of references can still name its studies by id, so its load is checked too.
     const needsUser = previewed ? imported.outcome !== 'Done' : added;
-    return needsUser ? imported : columns.learn(await load(true));
+    if (needsUser) return imported;
+    const checked = columns.learn(await load(true));
+    const problems = (checked.outcome === 'Done' && checked.operation.result?.bulkUpdate?.refusals) || [];
+    setNames((known) => [...known, ...problems.flatMap(({ reviewerName }) => reviewerName ?? [])]);
+    return checked;
   };
 
   return (
@@ -77,7 +93,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
           onChanged={() => setChanges((n) => n + 1)}
           beforeHistory={<Cutover key={changes} stage={stage.id} />}
         >
-          <LoadFields stage={stage} columns={columns} />
+          <LoadFields stage={stage} columns={columns} names={names} onNames={setNames} />
         </Upload>
       ) : (
         <Note tone="good">

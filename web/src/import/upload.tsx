@@ -237,11 +237,17 @@ export function ImportPage() {
 function BulkReport({ operation: { id, result } }: { operation: OperationView }) {
   const { api, link } = useProject();
   if (!result?.bulkUpdate) return null;
-  const { changed, unchanged, refused, busy, ignoredColumns = [] } = result.bulkUpdate,
+  const { changed, unchanged, refused, busy, ignoredColumns = [], overwrittenCorrections = 0 } = result.bulkUpdate,
     only = refused > 0 ? 'refused' : busy > 0 ? 'busy' : 'changed';
   return (
     <>
       <Totals values={{ 'With changes': changed, Unchanged: unchanged, Invalid: refused, 'In use': busy }} />
+      {overwrittenCorrections > 0 && (
+        <Note tone="warn">
+          This file overwrites corrections in {count(overwrittenCorrections, 'study', 'studies')}. If you exported it
+          before they were made, it reverts them: export again, or empty the cells that you did not edit.
+        </Note>
+      )}
       {ignoredColumns.length > 0 && <Note tone="warn">Ignored columns: {ignoredColumns.join(', ')}</Note>}
       <PagedList
         load={(page) => api.get('/bulk-updates/{operation}/rows', { operation: id }, { ...page, only })}
@@ -255,7 +261,8 @@ function BulkReport({ operation: { id, result } }: { operation: OperationView })
               {row.changes?.map((change) => (
                 <p>
                   <b>{words(change.field)}:</b> {change.old ? <del class="muted">{change.old}</del> : <em>empty</em>} →{' '}
-                  {change.new ?? <em>cleared</em>}
+                  {change.new ?? <em>cleared</em>}{' '}
+                  {change.overwritesCorrection && <Badge tone="warn">Overwrites a correction</Badge>}
                 </p>
               ))}
             </div>

@@ -26,4 +26,17 @@ bool evd_study_patch_overwrites(const struct evd_study *study, const struct evd_
 /** The patch's fields that differ from the study's by more than carriage returns, which spreadsheets add and drop. */
 unsigned evd_study_patch_edited_fields(const struct evd_study *study, const struct evd_study_patch *patch);
 
+/**
+ * Join each of the patch's decisions with the one that the study has from the same reviewer: a reason that only one
+ * gives is kept, and so are the notes of both. False if their verdicts or reasons differ, or the notes do not fit.
+ */
+bool evd_study_patch_join_decisions(const struct evd_study *study, struct evd_study_patch *patch,
+                                    struct evd_arena *arena);
+
+/** Both notes on separate lines, or only the one that contains the other. May borrow. */
+struct evd_text evd_notes_join(struct evd_text first, struct evd_text second, struct evd_arena *arena);
+
+/** The fields that changed after the study was imported. Without the `imported` record, any may have. */
+unsigned evd_study_corrected_fields(const struct evd_study *study, const struct evd_study_row *imported);
+
 #endif

@@ -1,0 +1,46 @@
+/*
+ * Finds the study that a row from another tool is about. Pure.
+ *
+ * An import asks whether two records are one publication. Here the study is expected to exist, and a row says only
+ * enough to name it, so a unique title suffices. docs/api/adoption.md has the rules.
+ */
+#ifndef EVIDENCED_DOMAIN_FINDER_H
+#define EVIDENCED_DOMAIN_FINDER_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/records/dictionary.h"
+
+/* The labels in which a study keeps what another tool called it. */
+#define EVD_LABEL_COVIDENCE   "Covidence #"
+#define EVD_LABEL_EXTERNAL_ID "External ID"
+#define EVD_LABEL_STUDY_NAME  "Study ID" /* such as "Lund 2020" */
+
+enum { EVD_FINDER_CANDIDATES = 5 };
+
+struct evd_finder {
+    struct evd_uuid_map by_id, by_key;
+};
+
+struct evd_found {
+    bool is_certain; /* then there is one study */
+    size_t count;
+    evd_uuid studies[EVD_FINDER_CANDIDATES]; /* a merged study is given as its primary */
+};
+
+/** The finder lives in the arena, and takes under 1 KiB for a usual study. `scratch` below may be reset at any time. */
+void evd_finder_init(struct evd_finder *finder, struct evd_arena *arena);
+
+/** Add a study of the project. Copies. */
+void evd_finder_add_study(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch);
+
+/** Add another tool's id for a study. An unknown study is ignored. */
+void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struct evd_text id);
+
+/** Add a row that is about to be imported, under a unique id. It is found only by rows that differ in no field. */
+void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, struct evd_arena *scratch);
+
+/** The studies that fit the row's fields and labels best. Its identifiers are normalised. */
+struct evd_found evd_finder_find(const struct evd_finder *finder, const struct evd_study *row,
+                                 struct evd_arena *scratch);
+
+#endif

@@ -1,0 +1,126 @@
+#include "evidenced/formats/number_format.h"
+
+#include "formats/scan.h"
+
+enum { CODE_BYTES = 256, MAX_WIDTH = 63, MINUTE_SECONDS = 60, HOUR_SECONDS = 3600, DAY_SECONDS = 86400, NOON = 12 };
+
+/* The first section of a code, which is for positive numbers. */
+struct section {
+    char symbols[CODE_BYTES]; /* without literals, colours and locales */
+    size_t count;
+    bool has_literal, has_condition, is_elapsed;
+};
+
+static void read_bracket(struct section *section, struct evd_text content) {
+    section->has_condition |= span(content, "<=>") > 0;
+    section->has_literal |= begins(content, "$") && !begins(content, "$-");
+    if (content.size_bytes == 0 || span(content, "hHmMsS") < content.size_bytes) return;
+    section->is_elapsed = true;
+    section->symbols[section->count++] = content.bytes[0];
+}
+
+static struct section first_section(struct evd_text code) {
+    struct section section = {.count = 0};
+    for (size_t at = 0; at < code.size_bytes && code.bytes[at] != ';' && section.count < CODE_BYTES; at++) {
+        char c = code.bytes[at];
+        if (is_among(c, "\"[")) {
+            struct evd_text content = until(tail(code, at + 1), c == '[' ? "]" : "\"");
+            if (c == '[') read_bracket(&section, content);
+            section.has_literal |= c == '"' && strip(content).size_bytes > 0;
+            at += content.size_bytes + 1;
+        } else if (is_among(c, "\\_*")) {
+            at++;
+            section.has_literal |= c == '\\' && char_at(code, at) != ' ';
+        } else {
+            section.has_literal |= c == '$' || (uint8_t)c > INT8_MAX;
+            section.symbols[section.count++] = c;
+        }
+    }
+    return section;
+}
+
+struct evd_number_format evd_number_format_parse(struct evd_text code) {
+    if (span(code, "0") == code.size_bytes && code.size_bytes <= MAX_WIDTH)
+        return (struct evd_number_format){.width = code.size_bytes & MAX_WIDTH};
+    const struct section section = first_section(code);
+    const struct evd_text symbols = {section.symbols, section.count};
+    bool has_day = contains(symbols, "d"), has_year = contains(symbols, "y"), has_m = contains(symbols, "m");
+    struct evd_number_format format = {.is_percent = contains(symbols, "%"),
+                                       .has_date = has_year || contains(symbols, "mmm") || (has_day && has_m),
+                                       .has_hours = contains(symbols, "h"),
+                                       .has_seconds = contains(symbols, "s"),
+                                       .is_elapsed = section.is_elapsed,
+                                       .has_meridiem = contains(symbols, "AM/PM"),
+                                       .pads_time = contains(symbols, "hh") || begins(symbols, "mm")};
+    bool differs;
+    if (format.has_date) {
+        differs = !(has_day && has_m && has_year);
+    } else if (format.has_hours || format.has_seconds) {
+        differs = !has_m || contains(symbols, ".0");
+    } else {
+        bool has_digits = find_any(symbols, "0#?@") < symbols.size_bytes || contains(symbols, "General");
+        differs = !has_digits || contains(symbols, "/") || ends(strip(symbols), ",") ||
+                  (section.has_condition && section.has_literal);
+        if (section.has_literal) format.display = EVD_DISPLAY_WITH_UNIT;
+    }
+    if (differs) format.display = EVD_DISPLAY_DIFFERENT;
+    return format;
+}
+
+struct evd_number_format evd_number_format_builtin(size_t id) {
+    /* ECMA-376, 18.8.30. Those from 27 to 36 and from 50 are East Asian. */
+    static const char *const codes[] = {[5] = "$0",          [6] = "$0",
+                                        [7] = "$0",          [8] = "$0",
+                                        [9] = "0%",          [10] = "0%",
+                                        [12] = "?/?",        [13] = "?/?",
+                                        [14] = "ymd",        [15] = "ymd",
+                                        [16] = "md",         [17] = "ym",
+                                        [18] = "h:mm AM/PM", [19] = "h:mm:ss AM/PM",
+                                        [20] = "h:mm",       [21] = "h:mm:ss",
+                                        [22] = "ymd h:mm",   [27] = "ymd",
+                                        [28] = "ymd",        [29] = "ymd",
+                                        [30] = "ymd",        [31] = "ymd",
+                                        [32] = "h:mm",       [33] = "h:mm:ss",
+                                        [36] = "ymd",        [45] = "mm:ss",
+                                        [46] = "[h]:mm:ss",  [47] = "mm:ss.0",
+                                        [50] = "ymd",        [51] = "ymd",
+                                        [54] = "ymd",        [55] = "ym",
+                                        [56] = "md",         [57] = "ymd",
+                                        [58] = "ymd"};
+    return evd_number_format_parse(
+        evd_text_from(id < sizeof codes / sizeof *codes && codes[id] != NULL ? codes[id] : ""));
+}
+
+static void print_time(struct evd_number_format format, long long seconds, struct evd_buffer *out) {
+    int width = format.pads_time ? 2 : 1;
+    if (!format.is_elapsed) seconds %= format.has_hours ? DAY_SECONDS : HOUR_SECONDS;
+    long long hours = seconds / HOUR_SECONDS;
+    if (format.has_hours)
+        evd_buffer_print(out, "%0*lld:%02lld", width, format.has_meridiem ? (hours + NOON - 1) % NOON + 1 : hours,
+                         seconds % HOUR_SECONDS / MINUTE_SECONDS);
+    else
+        evd_buffer_print(out, "%0*lld", width, seconds / MINUTE_SECONDS);
+    if (format.has_seconds) evd_buffer_print(out, ":%02lld", seconds % MINUTE_SECONDS);
+    if (format.has_meridiem) evd_buffer_print(out, " %s", hours < NOON ? "AM" : "PM");
+}
+
+enum evd_cell_display evd_number_format_print(struct evd_number_format format, double number, bool is_1904,
+                                              struct evd_buffer *out) {
+    enum { UNIX_EPOCH_DAY = 25569, DAYS_TO_1904 = 1462, LAST_DAY = 2958465 };
+    bool has_time = format.has_hours || format.has_seconds, is_temporal = has_time || format.has_date;
+    if (!is_temporal || !(number >= (format.has_date ? 1 : 0) && number <= LAST_DAY)) {
+        evd_buffer_print(out, "%0*.15g%s", (int)format.width, format.is_percent ? number * 100 : number,
+                         format.is_percent ? "%" : "");
+        return is_temporal ? EVD_DISPLAY_DIFFERENT : (enum evd_cell_display)format.display;
+    }
+    long long seconds = ((long long)(number * DAY_SECONDS * 2) + 1) / 2; /* to the nearest */
+    if (format.has_date) {
+        time_t instant = (time_t)(seconds / DAY_SECONDS - UNIX_EPOCH_DAY + (is_1904 ? DAYS_TO_1904 : 0)) * DAY_SECONDS;
+        struct tm day;
+        (void)gmtime_r(&instant, &day);
+        has_time = has_time && seconds % DAY_SECONDS != 0;
+        evd_buffer_print(out, "%04d-%02d-%02d%s", day.tm_year + 1900, day.tm_mon + 1, day.tm_mday, has_time ? " " : "");
+    }
+    if (has_time) print_time(format, seconds, out);
+    return (enum evd_cell_display)format.display;
+}

@@ -1,0 +1,103 @@
+// Which study a row from another tool is about, and what is kept of it.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { External, idle } from './support/adoption.js';
+import { fileOf, summaryOf } from './support/bulk.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { Review } from './support/review.js';
+import { Screening, body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+async function setUp() {
+  const review = await Review.ready(daemon, 1), { admin, path } = review;
+  const screening = await Screening.add(review, { agreement: { mode: 'dual' }, exclusionReasons: [{ id: 'animal', label: 'Animal study' }] },
+    { source: 'external', formId: review.form });
+  const ada = await review.member('reviewer'), ben = await review.member('reviewer'), external = new External(review, screening.stage);
+  await idle(review);
+  const load = (file: string[], ...more: string[]) => external.load(file, `reviewer=${ada.id}`, `member=Ada=${ada.id}`, `member=Bén=${ben.id}`, ...more);
+  const importMissing = async (file: string[]) => (await body(admin.finish(external.loadPath('importMissing=true'), fileOf(file.join('\n'))))).counts.added;
+  const rowsOf = async (id: string): Promise<Schemas['BulkRowView'][]> => (await body(admin.get(`${path}/bulk-updates/${id}/rows`))).items;
+  return { review, screening, external, ada, ben, load, importMissing, rowsOf };
+}
+
+test('the rows of arms and reviewers meet in one study, which PRISMA counts once', async () => {
+  const { review, external, load, importMissing } = await setUp();
+  const file = ['Covidence #,Study ID,Title,Reviewer Name,participants', '1,Lund 2020,Walking,Ada,61', '1,Lund 2020,Walking.,Bén,60',
+    '2,Lund 2020,Walking,Ada,5', '2,Lund 2020,Walking,Bén,6', '3,Moe 2019,STUDY 0,Ada,9'];
+  const arms = ['Title,DOI,dose', 'Naps,,1', 'Naps,,2', 'Shifts,10.1/s,1', 'Shifts,10.1/s,2'];
+  assert.deepEqual([await importMissing(file), await importMissing(file), await importMissing(arms)], [2, 0, 2]);
+  assert.deepEqual([(await load(file)).changed, (await load(arms)).changed], [3, 2]);
+  assert.equal((await external.adopt()).incompleteSessions, 7);
+  const { flow } = await body(review.admin.get(`${review.path}/prisma`));
+  const counts = Object.fromEntries(flow.counts.map(({ key, n }: { key: string; n: number }) => [key, n]));
+  assert.deepEqual([counts.database_results, counts.duplicates], [5, 0]);
+  const later = await External.ofForm(review);
+  assert.equal((await later.load(['Covidence #,dose', '#2,1', '#3,1'], `reviewer=${review.admin.id}`)).changed, 2);
+  await verified(review);
+});
+
+test('a row finds its study by title, author and year, and a doubtful one lists its candidates', async () => {
+  const { review, load, importMissing, rowsOf } = await setUp();
+  await review.addStudies([{ title: 'Walking after hip surgery: a trial', authors: 'Lund, Ada; Moe, Ben', year: 2020, doi: '10.1/w' },
+    { title: 'Editorial', authors: 'Wang XM; Li H', year: 2018 }, { title: 'Editorial', authors: 'Kari van Berg', year: 2019 }, { title: 'Aspirin 1.5 mg' }]);
+  const cases: [string, string, number | number[]][] = [
+    ['Title', 'WALKING after hip surgery - a trial.', 1], ['DOI,remarks,Other', '10.1/W,They walked every day,Not read at all', 1],
+    ['Title,Study ID', 'Walking after hip surgery,Lund 2020', 1], ['Study', 'Lund et al. (2020)', 1], ['Author,Year', 'van Berg,2019', 3],
+    ['Title,Author', 'Editorial,Wang', 2], ['Title,Year', 'Editorial,2019', 3], ['studyId,Title', ',Study 0', 0],
+    ['Title', 'Editorial', [2, 3]], ['Title,Year', 'Walking after hip surgery: a trial,2021', [1]], ['Study', 'Lund 2020b', [1]],
+    ['Title,DOI', 'Walking after hip surgery: a trial,10.1/x', []], ['Title,Study', 'Editorial,Diaz 2001', []],
+    ['Title,Study', 'Sleep and shift work,Lund 2020', []], ['Title', 'Aspirin 15 mg', []]];
+  for (const [header, cells, expected] of cases) {
+    const [{ studyId, problem }] = await rowsOf((await load([`${header},dose`, `${cells},1`], 'dryRun=true')).id) as [Schemas['BulkRowView']];
+    assert.deepEqual(problem ? (problem.candidateIds ?? []).map(id => review.studies.indexOf(id)).sort() : review.studies.indexOf(studyId!), expected, cells);
+  }
+  assert.equal(await importMissing(['Title,dose', 'Editorial,1']), 0);
+  assert.equal(await importMissing(['DOI,remarks', '10.1/w,They walked every day']), 0);
+});
+
+test('records of one title from different databases each keep their own decision', async () => {
+  const { load, importMissing } = await setUp();
+  const file = ['Title,Journal,Volume,Decision', 'Naps,Sleep,1,yes', 'Naps,Sleep,,no', 'Naps,Sleep,2,no'];
+  assert.deepEqual([await importMissing(file), (await load(file)).changed], [3, 3]);
+});
+
+test('matching spans the parts of a large file and project', async () => {
+  const { load, importMissing } = await setUp();
+  const file = ['Title,dose', ...Array.from({ length: 2100 }, (_, i) => `Trial ${i % 1050},${i}`)];
+  assert.deepEqual([await importMissing(file), await importMissing(file)], [1050, 0]);
+  const { changed, refused } = await load(file, 'dryRun=true');
+  assert.deepEqual([changed, refused], [1050, 0]);
+});
+
+const ris = (...notes: string[]) => ['TY  - JOUR', 'TI  - Study 0', ...notes.map(note => `N1  - ${note}`), 'ER  - '];
+
+for (const [name, file, expected] of [
+  ['Rayyan', ris(String.raw`RAYYAN-INCLUSION: {"Bén"=>"Maybe"} | USER-NOTES: {"Ada"=>["No vote"], "Bén"=>["A \"pilot\" | small", "Ask"]}`), ['include', true, undefined, 'A "pilot" | small\nAsk', 1]],
+  ["ASReview's RIS", ris('ASReview_relevant', String.raw`asreview_note: "n \u2265 5 \ud83d\ude00"`, String.raw`asreview_user_name: "B\u00e9n"`), ['include', undefined, undefined, 'n ≥ 5 😀', undefined]],
+  ["ASReview's table", ['title,reviewer,asreview_label,asreview_note,asreview_user_email,asreview_user_name', 'Study 0,Ada,0,Rats,b@example.org,Bén'], ['exclude', undefined, undefined, 'Rats', undefined]],
+  ['three copies of a record', ['Title,Reviewer,Decision,Reason,asreview_note', 'Study 0,Bén,no,,Rats', 'Study 0,Bén,no,Animal study,Mice', 'Study 0,Bén,no,,'], ['exclude', undefined, 'animal', 'Rats\nMice', undefined]],
+] as const) test(`a vote from ${name} keeps its author, doubt, reason and notes`, async () => {
+  const { review, screening, external, ben, load } = await setUp();
+  assert.equal((await external.load([...file], `reviewer=${ben.id}`)).refusals![0]!.reviewerName, 'Bén');
+  const { notesWithoutDecision } = await load([...file]);
+  assert.deepEqual([(await load([...file])).unchanged, (await external.adopt()).decisions], [1, 1]);
+  const { decision, unsure, reason, notes } = (await screening.read(ben, review.studies[0]!)).own!;
+  assert.deepEqual([decision, unsure, reason, notes, notesWithoutDecision], expected);
+  await verified(review);
+});
+
+// The title is merged over all rows, and `participants` over the first two, which are Ada's and Bén's.
+test("a workbook's cells are stored as they show, or refused by name", async () => {
+  const { review, external, ada, ben, rowsOf } = await setUp();
+  const path = external.loadPath(`member=Ada=${ada.id}`, `member=Bén=${ben.id}`);
+  const { id, refusals } = await summaryOf(review.admin.finish(path, fileOf(readFileSync('tests/fixtures/formatted-cells.xlsx'))));
+  assert.deepEqual((await rowsOf(id))[0]!.changes!.map(change => change.new).sort(), ['12:30', '2019-03-25', '45%', '5', '60', '60']);
+  assert.deepEqual(refusals!.map(({ row, column, message }) => [row, column, /45%|merged|its format/.exec(message)?.[0]]),
+    [[4, 'dose', '45%'], [5, 'dose', 'merged'], [6, 'begun', 'its format'], [7, 'remarks', 'its format']]);
+});
