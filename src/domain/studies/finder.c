@@ -153,11 +153,11 @@ static void add_key(struct evd_finder *finder, enum value kind, uint64_t hash, c
 static struct entry *add_entry(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch) {
     struct entry *entry = EVD_NEW(finder->by_id.arena, struct entry);
     struct evd_identity_holder *holder = &entry->holder;
-    struct evd_text *texts[] = {&holder->title_key, &holder->former_title_key, &holder->title_signs,
-                                &holder->author_key, &entry->first_author};
+    struct evd_text *texts[] = {&holder->title_key,  &holder->former_title_key, &holder->title_signs,
+                                &holder->author_key, &entry->first_author,      NULL};
     assert(!evd_uuid_is_nil(study->base.id));
     *entry = entry_of(study, scratch);
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+    for (size_t i = 0; texts[i] != NULL; i++)
         *texts[i] = texts[i]->size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(finder->by_id.arena, *texts[i]);
     evd_uuid_map_put(&finder->by_id, study->base.id, entry);
     for (enum value kind = DOI; kind <= NAME; kind++)
