@@ -7616,6 +7616,12 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: query
+          in: query
+          description: Only studies that match this query (docs/api/search.md), or whose identifier it is. Empty, it matches all.
+            At most 4,000 bytes. Not with `q`.
+          schema:
+            type: string
         - name: details
           in: query
           description: Add `stages` and `tags` to each study.
@@ -10549,7 +10555,7 @@ paths:
       summary: Find studies
       description: |-
         Lists the studies with that identifier, then those with all the words. Case, accents and punctuation of words are ignored.
-        The work per page is bounded, so a page may be short or empty and still have a `next`.
+        A page may be short or empty and still have a `next`.
 
         Any role in the project may do this.
       parameters:
@@ -46964,6 +46970,9 @@ components:
           type: string
           format: uuid
           description: The study that it was merged into.
+        retracted:
+          type: boolean
+          description: Its record says that it was retracted.
     SearchPage:
       type: object
       description: One page of search results.
@@ -48800,7 +48809,12 @@ components:
           description: The `cursor` of the next page; null on the last.
         indexing:
           type: boolean
-          description: The index is catching up, so some matches may be missing.
+          description: The index is catching up, so some matches may be missing and `total` may be wrong.
+        total:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many studies all pages hold for this caller. Only on the first page of a request with `query`.
     StudyReceipt:
       type: object
       description: The updated study.

@@ -73,7 +73,7 @@ static void add_type(json_t *types, const struct evd_type *type) { // NOLINT(mis
     json_t *fields = json_array();
     json_object_set_new(types, type->name, fields);
     for (size_t i = 0; i < type->field_count; i++)
-        json_array_append_new(fields, field_of(&type->fields[i]));
+        if (type->fields[i].kind != EVD_KIND_MEMBERS) json_array_append_new(fields, field_of(&type->fields[i]));
     for (size_t i = 0; i < type->field_count; i++)
         add_type(types, type->fields[i].kind == EVD_KIND_VALUE ? &evd_type_answer_point : type->fields[i].of);
 }

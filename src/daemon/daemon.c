@@ -216,6 +216,8 @@ static void open_runtime(struct evd_daemon *daemon) {
                                                        .began = evd_daemon_began,
                                                        .may_have_begun = evd_daemon_may_have_begun}};
     options.has_restore_gate = true;
+    options.data_directory = text_of(daemon, EVD_CONFIG_DATA);
+    options.free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB;
     options.is_lock_node = text_of(daemon, EVD_CONFIG_LOCK_NODE)[0] != '\0';
     options.bulk.max_studies = (int64_t)number_of(daemon, EVD_CONFIG_BULK_MAX_STUDIES);
     options.bulk.disabled = options.bulk.max_studies == 0;

@@ -37,6 +37,7 @@
     X(CLOCK_SKEW, "evidenced_clock_skew_seconds", "This host's clock minus MongoDB's; 0 on the embedded store.")       \
     X(STORE_OPEN, "evidenced_store_open", "1 if the store accepts commits.")                                           \
     X(STORE_FREE, "evidenced_store_free_bytes", "Bytes free on the store's disk.")                                     \
+    X(INDEX_BYTES, "evidenced_index_bytes", "Size of the study index's files, measured once a minute.")                \
     X(MEMORY, "process_resident_memory_bytes", "Resident memory.")                                                     \
     X(START, "process_start_time_seconds", "Process start time in seconds since the Unix epoch.")
 
@@ -52,6 +53,8 @@
     X(STEP_PAUSES, "evidenced_operation_pauses_total", "Operation steps that had to be retried.")                      \
     X(FILES_STORED, "evidenced_file_bytes_stored_total", "Bytes of reports and supplements written to the store.")     \
     X(FILES_FREED, "evidenced_file_bytes_freed_total", "Bytes of deleted or abandoned files removed from the store.")  \
+    X(INDEXED, "evidenced_index_records_total", "Changed studies, tags and citations taken into the study index.")     \
+    X(INDEX_DAMAGED, "evidenced_index_damaged_total", "Study index files deleted because they were damaged.")          \
     X(LOG_DROPPED, "evidenced_log_lines_dropped_total", "Log lines dropped because the reader was too slow.")
 
 enum source {
@@ -122,6 +125,9 @@ static double read_runtime(struct evd_runtime *runtime, enum source source) {
     if (source == SOURCE_READS_WAITING) return (double)now.reads_waiting;
     if (source == SOURCE_FILES_STORED) return (double)now.file_bytes_stored;
     if (source == SOURCE_FILES_FREED) return (double)now.file_bytes_freed;
+    if (source == SOURCE_INDEX_BYTES) return (double)now.index_bytes;
+    if (source == SOURCE_INDEXED) return (double)now.indexed_records;
+    if (source == SOURCE_INDEX_DAMAGED) return (double)now.damaged_indexes;
     return (double)(source == SOURCE_LANES ? now.lanes : now.in_flight);
 }
 
@@ -176,6 +182,9 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_LANES:
     case SOURCE_FILES_STORED:
     case SOURCE_FILES_FREED:
+    case SOURCE_INDEX_BYTES:
+    case SOURCE_INDEXED:
+    case SOURCE_INDEX_DAMAGED:
     case SOURCE_ATTEMPTS: return read_runtime(atomic_load(&figures->runtime), source);
     case SOURCE_EXCHANGES:
     case SOURCE_CONNECTIONS:

@@ -145,6 +145,7 @@ static void settle_visit(struct evd_scheduled_job *scheduled) {
     }
     bool failed = call->outcome.code != EVD_OK;
     visit->failures = 0;
+    if (!failed) evd_job_run_settle(&visit->run, &call->cut);
     if (!failed && observer->job_succeeded != NULL) observer->job_succeeded(observer->self, call);
     if (failed && visit->run.skipped == 0 && observer->job_failed != NULL) observer->job_failed(observer->self, call);
     if (failed ? evd_job_run_skip(&visit->run, call->outcome.code) : visit->run.again)

@@ -42,6 +42,11 @@ static const struct evd_index indexes[EVD_INDEX_COUNT] = {
 #undef EVD_INDEX
 };
 
+bool evd_collection_is_retired(evd_collection in) {
+    return in == EVD_IN_SEARCH_ENTRY || in == EVD_IN_SEARCH_BACKLOG || in == EVD_IN_SEARCH_BACKFILL ||
+           in == EVD_IN_STUDY_LISTING || in == EVD_IN_LISTING_PROGRESS;
+}
+
 const struct evd_catalogue *evd_catalogue_stored(void) {
     static const struct evd_file_layout files = {.contents = EVD_IN_FILE_CONTENT,
                                                  .chunks = EVD_IN_FILE_CHUNK,
@@ -51,7 +56,8 @@ const struct evd_catalogue *evd_catalogue_stored(void) {
                                                    .collection_count = sizeof collection_names / sizeof(char *),
                                                    .indexes = indexes,
                                                    .index_count = EVD_INDEX_COUNT,
-                                                   .files = &files};
+                                                   .files = &files,
+                                                   .is_retired = evd_collection_is_retired};
     return &catalogue;
 }
 

@@ -17,7 +17,8 @@
 
 enum evd_dump_section evd_dump_section_of(evd_collection in) {
     bool grants_access = in == EVD_IN_INVITATION || in == EVD_IN_STREAM_TICKETS;
-    if (evd_type_of_collection(in) == NULL || STAYS(in) || grants_access) return EVD_DUMP_OMITTED;
+    if (evd_type_of_collection(in) == NULL || STAYS(in) || grants_access || evd_collection_is_retired(in))
+        return EVD_DUMP_OMITTED;
     if (in == EVD_IN_PROJECT || in == EVD_IN_MEMBERSHIP || TRAVELS(in)) return EVD_DUMP_LAST_BLOCK;
     return in == EVD_IN_FILE_CHUNK ? EVD_DUMP_CHUNKS : EVD_DUMP_RECORDS;
 }

@@ -11,6 +11,7 @@
 #include "evidenced/domain/people/account.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -223,6 +224,12 @@ int64_t evd_runtime_last_activity_ms(const struct evd_runtime *runtime) {
     return runtime->last_activity_ms;
 }
 
+void evd_call_wake_jobs(struct evd_call *call) {
+    int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
+    call->runtime->last_commit_ms[activity_bucket(call->ids.project)] = now_ms;
+    if (!evd_uuid_is_nil(call->ids.project)) call->runtime->last_activity_ms = now_ms;
+}
+
 static bool is_late(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock) >= call->deadline_ms;
 }
@@ -261,9 +268,7 @@ static enum evd_store_status commit(struct evd_call *call) {
     if (result.status == EVD_STORE_OK) EVD_CALL_CRASH_POINT(call, COMMIT_KNOWN);
     if (result.status == EVD_STORE_OK && growth_bytes > 0) call->runtime->file_bytes_stored += (uint64_t)growth_bytes;
     if (result.status == EVD_STORE_OK && growth_bytes < 0) call->runtime->file_bytes_freed += (uint64_t)-growth_bytes;
-    int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
-    call->runtime->last_commit_ms[activity_bucket(call->ids.project)] = now_ms;
-    if (!evd_uuid_is_nil(call->ids.project)) call->runtime->last_activity_ms = now_ms;
+    evd_call_wake_jobs(call);
     return result.status;
 }
 

@@ -6,6 +6,13 @@
 
 enum { MOST_SKIPPED = 100 };
 
+void evd_job_run_settle(struct evd_job_run *run, const struct evd_call_cut *cut) {
+    if (cut->is_sealed)
+        run->sealed = cut->stamp;
+    else if (cut->stamp != 0)
+        run->again = false;
+}
+
 bool evd_job_run_skip(struct evd_job_run *run, enum evd_outcome_code failure) {
     bool is_of_item = failure == EVD_STORE_IS_CORRUPT || failure == EVD_REFUSED || failure == EVD_OUT_OF_MEMORY ||
                       failure == EVD_SIZE_LIMIT_EXCEEDED;

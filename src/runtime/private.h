@@ -27,6 +27,7 @@ struct evd_runtime {
     struct evd_inflight *in_flight;
     struct evd_definition_cache *definitions;
     struct evd_result_cache *results;
+    struct evd_study_index *study_index;
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, stops_long_reads;
     _Atomic evd_stamp watermark;

@@ -14,6 +14,7 @@
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/random.h"
+#include "evidenced/index/study_index.h"
 #include "evidenced/records/json.h"
 #include "runtime/private.h"
 
@@ -119,11 +120,15 @@ static void answer(struct evd_call *call) {
     call->done(call);
 }
 
+bool evd_call_is_alone(const struct evd_call *call) {
+    const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
+    return fleet == NULL || fleet->is_alone(fleet->self);
+}
+
 /* False: whoever sees the last attempt before it end answers it. */
 static bool is_drained(struct evd_runtime *runtime, struct evd_call *call) {
     const struct evd_runtime_fleet *fleet = runtime->options.fleet;
-    bool is_alone = fleet == NULL || fleet->is_alone(fleet->self);
-    if (is_alone) return evd_inflight_drained(runtime->in_flight, call);
+    if (evd_call_is_alone(call)) return evd_inflight_drained(runtime->in_flight, call);
     fleet->await(fleet->self, call);
     return false;
 }
@@ -445,6 +450,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     runtime->in_flight = evd_inflight_new();
     runtime->definitions = evd_definition_cache_new(EVD_DEFINITION_CACHE_BYTES);
     runtime->results = evd_result_cache_new();
+    runtime->study_index = evd_study_index_open(options->data_directory, options->free_bytes_floor);
     size_t slots = options->workers < EVD_LIMIT_WORKERS_PER_SHARE ? 1 : options->workers / EVD_LIMIT_WORKERS_PER_SHARE;
     evd_share_init(&runtime->long_reads, slots);
     evd_share_init(&runtime->read_steps, slots);
@@ -473,6 +479,10 @@ void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures
     ret_figures->reads_waiting = evd_share_waiting(&runtime->long_reads) + evd_share_waiting(&runtime->read_steps);
     ret_figures->file_bytes_stored = runtime->file_bytes_stored;
     ret_figures->file_bytes_freed = runtime->file_bytes_freed;
+    struct evd_index_metrics index = evd_study_index_metrics(runtime->study_index);
+    ret_figures->index_bytes = index.size_bytes;
+    ret_figures->indexed_records = index.indexed_records;
+    ret_figures->damaged_indexes = index.damaged_files;
 }
 
 static void stop_threads(struct evd_runtime *runtime) {
@@ -493,6 +503,7 @@ void evd_runtime_close(struct evd_runtime *runtime) {
     assert(runtime->waiting == NULL && runtime->pacing.first == NULL && runtime->queue.count == 0);
     evd_definition_cache_free(runtime->definitions);
     evd_result_cache_free(runtime->results);
+    evd_study_index_close(runtime->study_index);
     evd_share_done(&runtime->long_reads);
     evd_share_done(&runtime->read_steps);
     evd_inflight_free(runtime->in_flight);

@@ -62,13 +62,13 @@ bool evd_verify_indexes_report(struct evd_call *call, struct evd_verification *v
 extern const struct evd_verify_part evd_verify_review, evd_verify_merges, evd_verify_tasks, evd_verify_gold,
     evd_verify_bulk_locks, evd_verify_ownership;
 
-extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, evd_verify_search, evd_verify_accounts;
+extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, evd_verify_accounts;
 
 extern const struct evd_verify_part evd_verify_sweeps, evd_verify_inbox, evd_verify_intents, evd_verify_timers,
     evd_verify_rankings;
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
-extern const struct evd_verify_part evd_verify_listings, evd_verify_tags;
+extern const struct evd_verify_part evd_verify_tags;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

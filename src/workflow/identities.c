@@ -1,7 +1,6 @@
 #include "evidenced/workflow/identities.h"
 
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/workflow/search_queue.h"
 
 #include <assert.h>
 
@@ -131,7 +130,6 @@ void evd_identities_move(struct evd_identities *identities, const struct evd_stu
                          const struct evd_study *after) {
     struct evd_identity_holder holder = {.fields = 0};
     if (after != NULL) holder = evd_identity_holder_of(after, evd_call_arena(identities->call));
-    evd_search_queue_add(&identities->to_index, evd_call_arena(identities->call), before, after);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
         struct evd_identity_entry *from = entry_of(identities, before, i), *to = entry_of(identities, after, i);
         if (before != NULL && from != NULL && from != to) remove_holder(identities->call, from, before->base.id);
@@ -176,5 +174,4 @@ static void write_entry(struct evd_call *call, const struct evd_identity_entry *
 void evd_identities_write(const struct evd_identities *identities) {
     for (const struct evd_identity_entry *entry = identities->entries; entry != NULL; entry = entry->next)
         if (entry->is_changed) write_entry(identities->call, entry);
-    evd_search_queue_write(identities->to_index, identities->call);
 }

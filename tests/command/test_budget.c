@@ -165,7 +165,6 @@ static void pin_studies(void) {
                              "insert commandLedger 1\n"
                              "insert study 2\n"
                              "insert studyIdentity 2\n"
-                             "insert searchBacklog 1\n"
                              "insert citation 2\n"
                              "insert studyFingerprint 1\n"
                              "insert pendingProgress 1\n");

@@ -1,25 +1,28 @@
 #include "../support/behind.h"
 #include "../support/extraction.h"
 #include "../support/imports.h"
+#include "../support/scripted_store.h"
 #include "evidenced/workflow/indexing.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/studies/search.h"
+#include "evidenced/domain/search/query.h"
 #include "evidenced/runtime/job.h"
 
+#include <unistd.h>
+
 extern const struct evd_command evd_command_apply_import_batch;
-extern const struct evd_job evd_job_index_studies, evd_job_update_listings;
+extern const struct evd_job evd_job_index_studies, evd_job_delete_retired, evd_job_sweep_index_files;
 
 static struct house house;
 static struct evd_arena arena;
 static struct evd_ids ids;
 static unsigned key = 100;
-static size_t entries_read, pages;
+static size_t studies_read, pages;
 static bool indexing;
 
-static void count_entries(void *self, const char *call, evd_collection in, size_t records) {
+static void count_studies(void *self, const char *call, evd_collection in, size_t records) {
     (void)self, (void)call;
-    if (in == EVD_IN_SEARCH_ENTRY) entries_read += records;
+    if (in == EVD_IN_STUDY) studies_read += records;
 }
 
 /* Returns the number of runs in the round. */
@@ -29,7 +32,10 @@ static unsigned run_job(const struct evd_job *periodic, int64_t after_ms) {
     for (struct evd_job_run run = {.again = true}; run.again; runs++) {
         struct asked *job = asked_new(&house, periodic->command, ids, house.admin, command_id(0), NULL);
         asked_call(job)->request = &run;
+        run.again = false;
         asked_go(job);
+        asked_await(job);
+        evd_job_run_settle(&run, &asked_call(job)->cut);
         struct reply reply = asked_end(job);
         ck_assert_int_eq(reply.code, EVD_OK);
         reply_done(&reply);
@@ -50,11 +56,13 @@ static void post(const struct evd_command *command, char *body) {
 }
 
 static void begin(void) {
-    house_open(&house, 0);
+    house_open_scripted(&house, 0);
+    house.data_directory = evd_test_directory();
+    house_restart(&house);
     evd_arena_init(&arena, 16 * EVD_MIB);
     house.admin = person(0);
     post(&evd_command_create_project, json_of("{'name':'P'}"));
-    evd_store_observe(house.store, count_entries, NULL);
+    evd_store_observe(house.store, count_studies, NULL);
     run_indexer();
 }
 
@@ -68,7 +76,7 @@ static size_t search(const char *words, size_t limit) {
     struct evd_text query = evd_text_from(words), cursor = {0};
     const struct evd_argument arguments[3] = {{.texts = &query, .count = 1}};
     json_t *seen = json_object();
-    size_t count = entries_read = pages = 0;
+    size_t count = studies_read = pages = 0;
     do {
         struct asked *asked = asked_new(&house, &evd_command_search_studies, ids, house.admin, command_id(0), NULL);
         asked_call(asked)->arguments = arguments;
@@ -91,6 +99,12 @@ static size_t search(const char *words, size_t limit) {
     ck_assert_uint_eq(json_object_size(seen), count);
     json_decref(seen);
     return count;
+}
+
+/* How many studies a search has to read directly. */
+static size_t unindexed(void) {
+    ck_assert_uint_eq(search("nowhere", 1), 0);
+    return studies_read;
 }
 
 static void add_numbered(unsigned from, unsigned to) {
@@ -117,17 +131,11 @@ START_TEST(words_match_whatever_their_case_accents_and_markup) {
                  {"a\xff b", "b", true}};
     evd_arena_init(&arena, EVD_MIB);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct evd_texts query = evd_search_terms(evd_text_from(cases[i].query), &arena);
-        ck_assert_uint_gt(query.count, 0);
-        ck_assert_msg(evd_search_matches(evd_search_terms(evd_text_from(cases[i].text), &arena), query) ==
-                          cases[i].matches,
-                      "%s", cases[i].query);
+        const struct evd_search_query *query = evd_search_query_of_words(evd_text_from(cases[i].query), &arena);
+        const struct evd_study study = {.title = evd_text_from(cases[i].text)};
+        ck_assert_ptr_nonnull(query);
+        ck_assert_msg(evd_search_query_matches(query, &study, &arena) == cases[i].matches, "%s", cases[i].query);
     }
-    struct evd_buffer many;
-    evd_buffer_init(&many, &arena, 1024);
-    for (unsigned i = 0; i < 2 * EVD_SEARCH_TERMS; i++)
-        evd_buffer_print(&many, "w%u ", i);
-    ck_assert_uint_eq(evd_search_terms(evd_buffer_text(&many), &arena).count, EVD_SEARCH_TERMS);
     evd_arena_done(&arena);
 }
 END_TEST
@@ -148,12 +156,6 @@ START_TEST(identifiers_come_first_and_corrections_show_at_once) {
         ck_assert_uint_eq(search("old", 9), 0);
         ck_assert_uint_eq(search("new", 9), 1);
         ck_assert(!indexing);
-    }
-    for (int is_lost = 0; is_lost < 2; is_lost++) {
-        if (is_lost) behind_lose(&house, EVD_IN_SEARCH_ENTRY, holder);
-        struct streamed report = ask_streamed(&house, &evd_command_verify_project, ids, house.admin, 2);
-        ck_assert_int_eq(strstr(report.bytes, "the words of the study") != NULL, is_lost);
-        streamed_done(&report);
     }
     end();
 }
@@ -188,7 +190,7 @@ START_TEST(pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads) {
     }
     ck_assert_uint_eq(search("b0 b1", 9), 0);
     ck_assert_uint_eq(search("all n77", 9), 1);
-    ck_assert(pages == 1 && entries_read <= 101 && !indexing);
+    ck_assert(pages == 1 && studies_read <= 61 && !indexing);
     end();
 }
 END_TEST
@@ -197,10 +199,10 @@ START_TEST(a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study) {
     begin();
     house.paces_background = true;
     house_restart(&house);
-    add_numbered(0, 40);
+    add_numbered(0, 120);
     run_indexer();
-    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 0);
-    ck_assert_uint_eq(search("all", 50), 40);
+    ck_assert_uint_eq(unindexed(), 0);
+    ck_assert_uint_eq(search("all", 50), 120);
     end();
 }
 END_TEST
@@ -210,11 +212,9 @@ START_TEST(indexing_takes_one_batch_a_round_until_an_operation_has_stood_still_f
     add_numbered(0, 301);
     post(&evd_command_find_duplicates, json_of("{}"));
     run_indexer();
-    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 3);
-    ck_assert_uint_eq(run_job(&evd_job_update_listings, 1000), 1);
+    ck_assert_uint_eq(unindexed(), 101);
     run_job(&evd_job_index_studies, EVD_INDEXING_DELAY_MS);
-    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_search_backlog, NULL, 0), 0);
-    ck_assert_uint_gt(run_job(&evd_job_update_listings, 0), 1);
+    ck_assert_uint_eq(unindexed(), 0);
     end();
 }
 END_TEST
@@ -228,36 +228,99 @@ START_TEST(a_long_operation_keeps_its_priority_over_indexing_while_it_takes_step
     imports_begin(&imports, key++, &(struct import_file){.content = csv});
     house.clock.wall_ms += 2 * EVD_INDEXING_DELAY_MS;
     ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
-    ck_assert_uint_eq(run_job(&evd_job_index_studies, 2000), 1);
+    ck_assert_uint_eq(run_job(&evd_job_index_studies, 2000), 2); /* the seal and one batch */
     imports_run(&imports);
-    ck_assert_uint_gt(run_job(&evd_job_index_studies, 2000), 1);
+    ck_assert_uint_gt(run_job(&evd_job_index_studies, 2000), 2);
     imports_close(&imports);
     free(csv);
     end();
 }
 END_TEST
 
-START_TEST(the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss) {
+START_TEST(a_change_under_a_clock_that_was_set_back_is_found) {
     begin();
-    add_numbered(0, 1);
-    ck_assert_uint_eq(search("n0", 1), 1);
-    house.clock.wall_ms++; /* verify leaves out the studies with the newest stamp */
-    add_numbered(1, 2);
-    run_job(&evd_job_update_listings, 3000);
-    for (int is_final = 0; is_final < 2; is_final++) {
-        behind_lose(&house, EVD_IN_STUDY_LISTING, ids.study);
-        run_job(&evd_job_update_listings, (int64_t)11 * 60 * 1000);
-        struct streamed report = ask_streamed(&house, &evd_command_verify_project, ids, house.admin, 2);
-        ck_assert_int_eq(strstr(report.bytes, "the filters and sort keys") != NULL, is_final);
-        streamed_done(&report);
+    unsigned count = 0;
+    for (int64_t back_ms = 0; back_ms < 200000; back_ms += 40000) {
+        house.clock.wall_ms += 300000;
+        add_numbered(count, count + 1);
+        run_indexer();
+        house.clock.wall_ms -= back_ms;
+        add_numbered(count + 1, count + 2);
+        count += 2;
+        for (int round = 0; round < 2; round++, run_indexer())
+            ck_assert_uint_eq(search("all", 50), count);
     }
     end();
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: search", the_final_pass_writes_a_listing_that_the_first_missed_and_verify_finds_a_later_loss,
-              only_an_identifier_finds_a_merged_study, words_match_whatever_their_case_accents_and_markup,
-              identifiers_come_first_and_corrections_show_at_once,
+/* While a commit is under way, a later one lands and the job starts. */
+static void overtake(void *job, const struct evd_write *writes, size_t count) {
+    (void)writes, (void)count;
+    scripted_before_commit(house.script, NULL, NULL);
+    house.clock.wall_ms += 5000;
+    add_numbered(1, 2);
+    asked_go(job);
+    ck_assert_uint_eq(asked_order(job), 0);
+}
+
+START_TEST(the_indexer_waits_for_a_slow_commit) {
+    begin();
+    struct asked *job = asked_new(&house, evd_job_index_studies.command, ids, house.admin, command_id(0), NULL);
+    scripted_before_commit(house.script, overtake, job);
+    add_numbered(0, 1);
+    struct reply reply = asked_end(job);
+    reply_done(&reply);
+    run_indexer();
+    ck_assert_uint_eq(unindexed(), 0);
+    ck_assert_uint_eq(search("all", 9), 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_restore_or_a_load_outdates_the_file_and_a_deletion_removes_it) {
+    begin();
+    add_numbered(0, 3);
+    run_indexer();
+    struct evd_discontinuity restore = {.base = {.id = command_id(1), .project_id = ids.project},
+                                        .reason = evd_name_of(EVD_RESTORE_BACKUP),
+                                        .restored_at = 1};
+    BEHIND_INSERT(&house, discontinuity, &restore);
+    ck_assert_uint_eq(unindexed(), 3);
+    run_indexer();
+    ck_assert_uint_eq(unindexed(), 0);
+    house.project = evd_uuid_nil();
+    struct evd_known_project *known = BEHIND_READ(&house, known_project, ids.project, &arena);
+    known->loaded_at = 1;
+    BEHIND_REPLACE(&house, known_project, known);
+    ck_assert_uint_eq(unindexed(), 3);
+    const char *directory = evd_text_print(&arena, "%s/index", house.data_directory).bytes;
+    run_job(&evd_job_sweep_index_files, 0);
+    ck_assert_int_ne(rmdir(directory), 0);
+    behind_lose(&house, EVD_IN_KNOWN_PROJECT, ids.project);
+    run_job(&evd_job_sweep_index_files, 0);
+    ck_assert_int_eq(rmdir(directory), 0);
+    end();
+}
+END_TEST
+
+START_TEST(the_index_records_of_earlier_releases_are_deleted) {
+    begin();
+    struct evd_search_entry entry = {.base = {.id = command_id(1), .project_id = ids.project}};
+    struct evd_study_listing listing = {.base = entry.base};
+    BEHIND_INSERT(&house, search_entry, &entry);
+    BEHIND_INSERT(&house, study_listing, &listing);
+    run_job(&evd_job_delete_retired, 0);
+    ck_assert_ptr_null(BEHIND_READ(&house, search_entry, entry.base.id, &arena));
+    ck_assert_ptr_null(BEHIND_READ(&house, study_listing, entry.base.id, &arena));
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: search", a_change_under_a_clock_that_was_set_back_is_found,
+              the_indexer_waits_for_a_slow_commit, a_restore_or_a_load_outdates_the_file_and_a_deletion_removes_it,
+              the_index_records_of_earlier_releases_are_deleted, only_an_identifier_finds_a_merged_study,
+              words_match_whatever_their_case_accents_and_markup, identifiers_come_first_and_corrections_show_at_once,
               indexing_takes_one_batch_a_round_until_an_operation_has_stood_still_for_a_minute,
               a_long_operation_keeps_its_priority_over_indexing_while_it_takes_steps,
               a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,

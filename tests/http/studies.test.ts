@@ -68,7 +68,6 @@ test('pages are complete and in order when the index holds some studies and othe
   const review = await Review.create(daemon), { admin, path } = review;
   const titleOf = (n: number) => `${n % 2 ? 'É' : 'e'}tude ${1000 + n}`, numbers = Array.from({ length: 620 }, (_, n) => n);
   await review.addStudies(numbers.map(n => ({ title: titleOf(n), year: 1900 + n % 100 })));
-  assert.equal((await body(admin.get(`${path}/studies?sort=title`))).indexing, true);
   await until('the listings', async () => !(await body(admin.get(`${path}/studies?sort=title&limit=1`))).indexing);
   await body(admin.post(`${path}/studies/${review.studies[0]}/correction`, { metadataVersion: 0, set: { title: 'Zinc', abstract: 'In toddlers.' } }));
   const titles = async (query: string) => (await list(review, query)).map(({ title }) => title);

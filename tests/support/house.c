@@ -33,6 +33,7 @@ static void start_runtime(struct house *house) {
     options.is_lock_node = house->is_lock_node;
     options.has_restore_gate = house->has_restore_gate;
     options.paces_background = house->paces_background;
+    options.data_directory = house->data_directory;
     house->runtime = evd_runtime_open(&options);
 }
 

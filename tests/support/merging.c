@@ -25,7 +25,7 @@ static const struct {
     {&evd_command_list_study_events, 2, NULL},
     {&evd_command_add_studies, 0, "{'studies':[{'title':'Running'}]}"},
     {&evd_command_remove_study, 9, "{'reason':'Retracted'}"},
-    {&evd_command_restore_study, 10, "{}"},
+    {&evd_command_restore_study, 9, "{}"},
     {&evd_command_get_study_lifecycle, 3, NULL},
     {&evd_command_add_studies, 0, "{'studies':[{'title':'Jogging'}]}"},
     {&evd_command_merge_study, 11, "{'into':$id}"},

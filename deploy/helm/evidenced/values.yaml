@@ -47,6 +47,7 @@ mongodb:
   uri: ""
   secret: evidenced-mongodb
   port: 27017 # what the NetworkPolicy lets through
+  dataSize: 6Gi # each pod's local disk: 3Gi for uploads in progress, and 2 KB a study for its index
 
 # Daemons, with mongodb.uri. The embedded store always has one.
 replicas: 3

@@ -105,9 +105,9 @@ spec:
               mountPath: /etc/evidenced/mongodb
               readOnly: true
       volumes:
-        - name: data # the control socket, and large bodies while their requests last
+        - name: data # the control socket, the study index, and large bodies while their requests last
           emptyDir:
-            sizeLimit: 3Gi
+            sizeLimit: 6Gi
         - name: jwks
           configMap:
             name: evidenced-jwks

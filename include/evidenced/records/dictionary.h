@@ -39,6 +39,9 @@ const struct evd_catalogue *evd_catalogue_stored(void);
 
 const struct evd_index *evd_index_of(enum evd_index_number which);
 
+/** Is it one of records/retired.def, which only earlier releases wrote? */
+bool evd_collection_is_retired(evd_collection in);
+
 /** The type of a collection's records; NULL for a number that is not used. */
 const struct evd_type *evd_type_of_collection(evd_collection in);
 

@@ -21,10 +21,17 @@ struct evd_job {
     .name = (job_name), .commit = EVD_COMMIT_SWAP, .scope = EVD_WRITES_DEFINITIONS, .of_service = true
 
 struct evd_job_run {
-    bool again;     /* work is left: run again for this project once the others have had their turn */
-    bool is_queue;  /* set by a job that takes the first item of a queue after `skipped` */
-    size_t skipped; /* items that failed in this round */
+    bool again;       /* work is left: run again for this project once the others have had their turn */
+    bool is_queue;    /* set by a job that takes the first item of a queue after `skipped` */
+    size_t skipped;   /* items that failed in this round */
+    evd_stamp sealed; /* by an earlier run of this visit (evd_call_seal); 0: nothing is */
 };
+
+/** After a successful run: takes over the stamp that it sealed. A seal that failed ends the visit. */
+void evd_job_run_settle(struct evd_job_run *run, const struct evd_call_cut *cut);
+
+/** Jobs treat the call's project as active, as they do after a commit. */
+void evd_call_wake_jobs(struct evd_call *call);
 
 /** After a failed run: true if the queue's next item is to be tried. The failed one stays for the next round. */
 bool evd_job_run_skip(struct evd_job_run *run, enum evd_outcome_code failure);

@@ -51,6 +51,8 @@ struct evd_runtime_options {
     bool has_restore_gate;                 /* restored projects are read-only until checked */
     bool paces_background;                 /* see runtime/pacing.h */
     struct evd_bulk_limits bulk;
+    const char *data_directory; /* for the study index; NULL: it has no files */
+    uint64_t free_bytes_floor;  /* which the index leaves on that disk */
 };
 
 struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options);
@@ -103,6 +105,7 @@ void evd_runtime_answer(struct evd_call *call, bool is_over);
 struct evd_runtime_figures {
     size_t queued, running, parked, lanes, in_flight, reads_waiting;
     uint64_t file_bytes_stored, file_bytes_freed; /* since the start */
+    uint64_t index_bytes, indexed_records, damaged_indexes;
 };
 void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures *ret_figures);
 

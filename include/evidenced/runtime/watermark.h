@@ -13,7 +13,10 @@
 
 #include "evidenced/runtime/call.h"
 
-/** In a streamed view's derive: seal `stamp` before the next run. call->cut.is_sealed then says whether that worked. */
+/** Is this the store's only daemon? Otherwise a seal waits for the others, for about a second. */
+bool evd_call_is_alone(const struct evd_call *call);
+
+/** In the derive of a streamed view or a job: seal `stamp` before the next run. call->cut.is_sealed is the result. */
 void evd_call_seal(struct evd_call *call, evd_stamp stamp);
 
 /** The stamp that new stamps must exceed, or 0. */

@@ -93,7 +93,8 @@ struct evd_catalogue {
     size_t collection_count;
     const struct evd_index *indexes;
     size_t index_count;
-    const struct evd_file_layout *files; /* NULL: there are none */
+    const struct evd_file_layout *files;   /* NULL: there are none */
+    bool (*is_retired)(evd_collection in); /* its records are only ever deleted; NULL: none is */
 };
 
 /*

@@ -14,7 +14,6 @@ struct evd_identities {
     struct evd_call *call;
     struct evd_uuid_map by_id;
     struct evd_identity_entry *entries;
-    struct evd_search_queue *to_index;
 };
 
 void evd_identities_init(struct evd_identities *identities, struct evd_call *call, size_t study_count);

@@ -1,4 +1,4 @@
-/* What the jobs that index studies share. */
+/* When the job that indexes studies gives way. */
 #ifndef EVIDENCED_WORKFLOW_INDEXING_H
 #define EVIDENCED_WORKFLOW_INDEXING_H
 

@@ -8,6 +8,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
+#include "evidenced/runtime/study_index.h"
 
 #include <assert.h>
 
@@ -70,6 +71,7 @@ static bool erase(struct evd_call *call, struct evd_phase_step *step) {
     }
     bool is_finished = cursor->collection == EVD_COLLECTION_OUTSIDE;
     if (is_finished) deletion->finished_at = call->now_ms;
+    if (is_finished) evd_study_index_remove(evd_call_index(call)); /* other daemons sweep theirs */
     if (is_finished && erasure->check != NULL) EVD_DELETE_RECORD(call, project_check, erasure->check);
     EVD_REPLACE_RECORD(call, project_deletion, deletion);
     return is_finished;

@@ -134,7 +134,8 @@ static void begin(struct evd_call *call, const struct loading *state) {
 static void finish(struct evd_call *call, const struct loading *state) {
     const struct evd_project *project = evd_dump_block_find(&state->block, EVD_IN_PROJECT, call->ids.project);
     assert(project != NULL && state->deletion != NULL);
-    struct evd_known_project known = {.base.id = project->base.id, .project = project->base.id, .name = project->name};
+    struct evd_known_project known = {
+        .base.id = project->base.id, .project = project->base.id, .name = project->name, .loaded_at = call->now_ms};
     EVD_INSERT_RECORD(call, known_project, &known);
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
     for (size_t i = 0; i < state->block.count; i++) {

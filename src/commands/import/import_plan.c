@@ -62,6 +62,7 @@ static void stop_undo_derive(struct evd_call *call) {
     if (state->import != NULL && evd_uuid_equal(state->import->undone_by, operation->base.id)) {
         struct evd_operation *import = EVD_CHANGE(call, operation, state->import);
         import->undone_by = evd_uuid_nil();
+        import->is_partly_undone = true;
         EVD_REPLACE_RECORD(call, operation, import);
     }
     evd_step_write(call, &state->reads, operation);

@@ -9,7 +9,6 @@
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
-#include "evidenced/workflow/search_queue.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_rows.h"
 
@@ -375,11 +374,6 @@ static void write_study(struct evd_call *call, const struct evd_study_update *up
     evd_study_event_write(call, update->study, event);
     update_listing(update->study, arena);
     evd_study_update_write(call, update);
-    if (update->before->removed != NULL) { /* a search skips removed studies, so only a return needs indexing */
-        struct evd_search_queue *queue = NULL;
-        evd_search_queue_add(&queue, arena, NULL, update->study);
-        evd_search_queue_write(queue, call);
-    }
     /* Only a split takes a form out of a summary. */
     for (size_t i = 0; i < before->forms.count && update->workflow->count > 0; i++)
         if (update->task_entries[i] != NULL &&

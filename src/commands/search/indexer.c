@@ -1,115 +1,93 @@
+/*
+ * The job that writes the study index; see workflow/study_feed.h. A visit seals the newest change in its first run, and
+ * takes one batch up to there in each further run. It is a view, so `derive` has only what no failover can take back.
+ */
 #include "commands/support.h"
-#include "evidenced/domain/studies/search.h"
-#include "evidenced/records/list.h"
+#include "evidenced/domain/results/as_of.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
+#include "evidenced/runtime/watermark.h"
 #include "evidenced/workflow/indexing.h"
-#include "evidenced/workflow/search_queue.h"
+#include "evidenced/workflow/study_feed.h"
+#include "evidenced/workflow/study_update.h"
 
-enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, QUIET_MS = 1000 };
+enum { PERIOD_MS = 1000, IDLE_ROUNDS = 300, BATCH = 200 };
+
+/* With several daemons a seal takes about a second, so fewer changes than this are left to the queries. */
+enum { LEAST_FOR_SHARED_SEAL = 16 };
 
 struct indexing {
-    struct evd_search_backfill backfill;
-    const struct evd_search_backlog *backlog;
-    const struct evd_study *studies[EVD_SEARCH_BATCH];
-    const struct evd_search_entry *entries[EVD_SEARCH_BATCH];
-    size_t batch, count;
-    bool has_work, goes_on;
+    struct evd_index_changes changes;
+    struct evd_feed_progress progress; /* after the changes; a nil generation: there is nothing to write */
+    evd_stamp to_seal;
+    bool yields, is_ahead;
 };
 
-static const struct evd_search_backlog *backlog_end(struct evd_call *call, bool newest) {
-    const struct evd_scan scan = {.index = EVD_INDEX_search_backlog, .descending = newest, .limit = 1};
-    const struct evd_search_backlog *const *found;
-    size_t count;
-    evd_reader_scan(call, &scan, &found, &count);
-    return count == 0 ? NULL : found[0];
+/* A study is never deleted and its stamp only rises, unless the store was put back without a recorded restore. */
+static bool is_ahead_of_store(struct evd_call *call, const struct evd_feed_cursor *cursor) {
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, cursor->id, &study);
+    evd_reader_fetch(call);
+    return cursor->stamp > (study == NULL ? 0 : study->base.stamp);
 }
 
-/* Waits for a pause in the changes, so that it does not compete with a running import. */
-static void read_backlog(struct evd_call *call, struct indexing *state) {
-    const struct evd_search_backlog *newest = backlog_end(call, true);
-    if (newest != NULL && llabs(call->now_ms - newest->queued_at) < QUIET_MS &&
-        call->now_ms - state->backlog->queued_at < EVD_INDEXING_DELAY_MS)
-        return;
-    state->has_work = true;
-    state->count = state->backlog->studies.count < state->batch ? state->backlog->studies.count : state->batch;
-    for (size_t i = 0; i < state->count; i++) {
-        EVD_WANT(call, STUDY, state->backlog->studies.items[i], &state->studies[i]);
-        EVD_WANT(call, SEARCH_ENTRY, state->backlog->studies.items[i], &state->entries[i]);
+static evd_stamp stamp_to_seal(struct evd_call *call, const struct evd_feed_progress *progress) {
+    size_t least = evd_call_is_alone(call) ? 1 : LEAST_FOR_SHARED_SEAL;
+    evd_stamp newest = 0, now = evd_as_of_time(call->now_ms);
+    for (enum evd_feed feed = EVD_FEED_STAGES; feed <= EVD_FEED_CITATIONS; feed++) {
+        if (evd_feed_read(call, feed, &progress->cursors[feed], least).count < least) continue;
+        evd_stamp stamp = evd_feed_read(call, feed, NULL, 1).records[0]->stamp;
+        if (stamp > newest) newest = stamp;
     }
+    return newest < now ? newest : now;
 }
 
-static void read_older_studies(struct evd_call *call, struct indexing *state) {
-    const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = state->backfill.after_key};
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_studies, .after = &after, .after_id = state->backfill.after_study, .limit = state->batch};
-    const struct evd_study *const *found;
-    evd_reader_scan(call, &scan, &found, &state->count);
-    state->has_work = true;
-    state->backfill.is_done = state->count < state->batch;
-    for (size_t i = 0; i < state->count; i++) {
-        state->studies[i] = found[i];
-        state->backfill.after_key = found[i]->random_key;
-        state->backfill.after_study = found[i]->base.id;
-        EVD_WANT(call, SEARCH_ENTRY, found[i]->base.id, &state->entries[i]);
+static void read_batch(struct evd_call *call, struct indexing *state, const struct evd_workflow *workflow) {
+    size_t batch = evd_call_batch_size(call, BATCH);
+    for (enum evd_feed feed = EVD_FEED_STAGES; feed <= EVD_FEED_CITATIONS && state->changes.count == 0; feed++) {
+        struct evd_feed_page page = evd_feed_read(call, feed, &state->progress.cursors[feed], batch);
+        while (page.count > 0 && page.records[page.count - 1]->stamp > evd_job_run_of(call)->sealed)
+            page.count--;
+        if (page.count == 0) continue;
+        const struct evd_record *last = page.records[page.count - 1];
+        evd_feed_changes_add(&state->changes, page, workflow, evd_call_arena(call));
+        evd_feed_progress_advance(&state->progress, feed, (struct evd_feed_cursor){last->stamp, last->id});
     }
+    state->yields = state->changes.count == batch && evd_indexing_yields(call);
 }
 
 static void index_read(struct evd_call *call) {
     struct indexing *state = EVD_CALL_STATE(call, indexing);
-    const struct evd_search_backfill *stored;
-    EVD_WANT(call, SEARCH_BACKFILL, call->ids.project, &stored);
-    evd_reader_fetch(call);
-    if (stored != NULL) state->backfill = *stored;
-    if (!state->backfill.has_abstracts)
-        state->backfill = (struct evd_search_backfill){.base = state->backfill.base, .has_abstracts = true};
-    state->backfill.base.id = call->ids.project;
-    /* Every word of a study is an index entry, so a paced batch is smaller still. */
-    state->batch = evd_call_batch_size(call, evd_call_batch_size(call, EVD_SEARCH_BATCH));
-    state->backlog = backlog_end(call, false);
-    if (state->backlog != NULL)
-        read_backlog(call, state);
-    else if (!state->backfill.is_done)
-        read_older_studies(call, state);
-    state->goes_on = state->has_work && !evd_indexing_yields(call);
-}
-
-static void write_entry(struct evd_call *call, const struct evd_study *study, const struct evd_search_entry *stored) {
-    struct evd_search_entry entry = {.terms = evd_search_terms_of(study, evd_call_arena(call))};
-    if (evd_search_entry_holds(stored, entry.terms)) return;
-    if (stored != NULL) entry.base = stored->base;
-    if (entry.terms.count == 0) {
-        EVD_DELETE_RECORD(call, search_entry, &entry);
+    if (!evd_study_index_has_files(evd_call_index(call).index)) return;
+    evd_uuid generation = evd_feed_generation_read(call);
+    if (evd_uuid_is_nil(generation)) return;
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    state->changes.base = evd_feed_progress_read(call, generation, workflow);
+    if (evd_job_run_of(call)->sealed == 0) {
+        state->is_ahead = is_ahead_of_store(call, &state->changes.base.cursors[EVD_FEED_STUDIES]);
+        state->to_seal = stamp_to_seal(call, &state->changes.base);
         return;
     }
-    entry.base.id = study->base.id;
-    EVD_PUT_RECORD(call, search_entry, &entry);
-}
-
-static void dequeue(struct evd_call *call, const struct evd_search_backlog *backlog, size_t count) {
-    struct evd_search_backlog *rest = EVD_CHANGE(call, search_backlog, backlog);
-    rest->studies.items += count;
-    rest->studies.count -= count;
-    if (rest->studies.count == 0)
-        EVD_DELETE_RECORD(call, search_backlog, backlog);
-    else
-        EVD_REPLACE_RECORD(call, search_backlog, rest);
+    state->progress = state->changes.base;
+    state->progress.generation = generation;
+    read_batch(call, state, workflow);
 }
 
 static void index_derive(struct evd_call *call) {
-    struct indexing *state = call->state;
+    const struct indexing *state = call->state;
+    struct evd_job_run *run = evd_job_run_of(call);
     call->receipt = EVD_TEXT("{}");
-    evd_job_run_of(call)->again = state->goes_on;
-    if (!state->has_work) return;
-    /* Always written, so that a run on an older snapshot conflicts instead of storing outdated words. */
-    EVD_PUT_RECORD(call, search_backfill, &state->backfill);
-    if (state->backlog != NULL) dequeue(call, state->backlog, state->count);
-    for (size_t i = 0; i < state->count; i++)
-        write_entry(call, state->studies[i], state->entries[i]);
+    run->again = state->is_ahead || state->to_seal != 0 || (state->changes.count > 0 && !state->yields);
+    if (state->is_ahead) evd_study_index_remove(evd_call_index(call));
+    if (state->to_seal != 0) evd_call_seal(call, state->to_seal);
+    if (evd_uuid_is_nil(state->progress.generation)) return;
+    evd_call_check_index(call,
+                         evd_study_index_update(evd_call_index(call), &state->changes, &state->progress, !run->again));
+    if (state->changes.count > 0) evd_call_wake_jobs(call); /* for what was committed after the seal */
 }
 
-static const struct evd_command index_studies = {EVD_JOB_COMMAND("IndexStudies"), .read = index_read,
-                                                 .derive = index_derive};
+static const struct evd_command index_studies = {
+    .name = "IndexStudies", .commit = EVD_COMMIT_READ, .of_service = true, .read = index_read, .derive = index_derive};
 
 const struct evd_job evd_job_index_studies = {
     .command = &index_studies, .period_ms = PERIOD_MS, .per_project = true, .idle_rounds = IDLE_ROUNDS};

@@ -4,19 +4,24 @@
 
 #include "evidenced/runtime/call.h"
 #include "evidenced/runtime/parameter.h"
+#include "evidenced/workflow/study_feed.h"
 
 extern const struct evd_parameter evd_parameter_search;
 
 struct evd_found_studies {
     struct evd_uuids ids; /* at most the page's limit; a study may be removed or missing */
     struct evd_text next; /* bytes NULL: this is the last page */
-    bool indexing;        /* some matches may be missing */
+    size_t by_identifier; /* how many of the first ids */
 };
 
 /** Is the request's cursor one that a search gave? */
 struct evd_outcome evd_search_check(struct evd_call *call);
 
-/** The page of matches that the request asks for. Fetches. */
-struct evd_found_studies evd_search_read(struct evd_call *call);
+/** The studies with this id, custom id, DOI, PMID or OpenAlex id, sorted. One may be removed or missing. Fetches. */
+struct evd_uuids evd_search_identifiers_read(struct evd_call *call, struct evd_text text);
+
+/** The page of matches that the request asks for. Those by words also meet the query's conditions. Fetches. */
+struct evd_found_studies evd_search_read(struct evd_call *call, struct evd_study_finder *finder,
+                                         struct evd_index_query query);
 
 #endif

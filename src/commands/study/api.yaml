@@ -27,6 +27,7 @@ operations:
       import: Only studies with a record from this import.
       removed: List the removed studies instead of the others. Merged ones are in neither list.
       q: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
+      query: Only studies that match this query (docs/api/search.md), or whose identifier it is. Empty, it matches all. At most 4,000 bytes. Not with `q`.
       sort: The order; `title` by default. Titles and authors are compared by their first 64 bytes, without case, accents and punctuation.
       descending: Reverse the order.
       details: Add `stages` and `tags` to each study.
@@ -90,7 +91,9 @@ types:
     names: {code: errorCode}
   study_page:
     description: One page of studies.
-    members: {indexing: "The index is catching up, so some matches may be missing."}
+    members:
+      indexing: The index is catching up, so some matches may be missing and `total` may be wrong.
+      total: How many studies all pages hold for this caller. Only on the first page of a request with `query`.
   study_stage_view:
     description: Where a study stands in one stage.
     members:

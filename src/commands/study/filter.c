@@ -2,10 +2,12 @@
 
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
-#include "evidenced/records/list.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/review.h"
+
+#include <assert.h>
 
 enum { VOTE_INCLUDE, VOTE_MAYBE, VOTE_EXCLUDE, VOTE_NONE };
 enum { GOLD_NONE, GOLD_ANY };
@@ -57,19 +59,33 @@ static struct evd_outcome refuse(struct evd_call *call, const struct evd_stage_r
     return evd_ok();
 }
 
-static void add(struct evd_call *call, struct evd_uuids *facets, evd_uuid facet) {
-    EVD_LIST_PUT(evd_call_arena(call), *facets, NULL, &facet);
+static struct evd_facet_condition *add(struct evd_study_filter *filter, evd_uuid facet) {
+    assert(filter->condition_count < sizeof filter->conditions / sizeof *filter->conditions);
+    filter->conditions[filter->condition_count].facet = facet;
+    return &filter->conditions[filter->condition_count++];
 }
 
-static void add_vote(struct evd_call *call, struct evd_study_filter *filter, uint64_t vote) {
+static void add_vote(const struct evd_call *call, struct evd_study_filter *filter, uint64_t vote) {
     if (vote == VOTE_MAYBE) {
-        add(call, &filter->required, evd_facet_maybe(call->page.stage, call->caller));
+        add(filter, evd_facet_maybe(call->page.stage, call->caller));
         return;
     }
-    evd_uuid include = evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_INCLUDE);
-    evd_uuid exclude = evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_EXCLUDE);
-    add(call, vote == VOTE_INCLUDE ? &filter->required : &filter->forbidden, include);
-    add(call, vote == VOTE_EXCLUDE ? &filter->required : &filter->forbidden, exclude);
+    add(filter, evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_INCLUDE))->is_negated = vote != VOTE_INCLUDE;
+    add(filter, evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_EXCLUDE))->is_negated = vote != VOTE_EXCLUDE;
+}
+
+static void add_tag(const struct evd_call *call, struct evd_study_filter *filter, struct evd_text name) {
+    filter->own_tag = evd_facet_tag(call->caller, name);
+    add(filter, filter->own_tag)->alternative = evd_facet_tag(evd_uuid_nil(), name);
+}
+
+/* An undo deletes citations, and no feed shows a deletion. */
+static void add_import(struct evd_call *call, struct evd_study_filter *filter, evd_uuid id) {
+    const struct evd_operation *import;
+    EVD_WANT(call, OPERATION, id, &import);
+    evd_reader_fetch(call);
+    filter->needs_records |= import != NULL && (!evd_uuid_is_nil(import->undone_by) || import->is_partly_undone);
+    add(filter, evd_facet_import(id));
 }
 
 struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_workflow *workflow,
@@ -87,31 +103,23 @@ struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_w
                                       .by_gold = gold.count > 0};
     struct evd_outcome refusal = refuse(call, filter.rules);
     if (refusal.code != EVD_OK) return refusal;
-    bool is_removed = evd_call_argument(call, &evd_parameter_removed).number == 1;
-    if (filter.by_tag) add(call, &filter.required, evd_facet_tag(evd_text_trim(tag.texts[0])));
-    if (is_removed) add(call, &filter.required, evd_facet_presence(true));
+    filter.is_removed = evd_call_argument(call, &evd_parameter_removed).number == 1;
+    if (filter.by_tag) add_tag(call, &filter, evd_text_trim(tag.texts[0]));
     if (filter.by_gold) {
-        add(call, &filter.required, evd_facet_gold(stage, gold.number != GOLD_NONE));
+        add(&filter, evd_facet_gold(stage, gold.number != GOLD_NONE));
         filter.gold_state = (enum evd_gold_state)evd_names_find(&evd_names_gold_state, gold.texts[0]);
+        /* Only those who review are ever blinded to work on a form. */
+        filter.needs_records = gold.number > GOLD_ANY || evd_authority_has(call->membership, EVD_CAN_EXTRACT);
     }
     if (outcome.count > 0) {
         int result = evd_names_find(&evd_names_screening_result, outcome.texts[0]);
-        add(call, &filter.required, evd_facet_outcome(stage, (enum evd_screening_result)result));
+        add(&filter, evd_facet_outcome(stage, (enum evd_screening_result)result));
     }
     if (vote.count > 0) add_vote(call, &filter, vote.number);
-    if (filter.by_import) add(call, &filter.required, evd_facet_import(import.id));
-    if (filter.rules != NULL) add(call, &filter.required, evd_facet_stage(stage));
-    if (!is_removed) add(call, &filter.required, evd_facet_presence(false));
+    if (filter.by_import) add_import(call, &filter, import.id);
+    if (filter.rules != NULL) add(&filter, evd_facet_stage(stage));
     *ret_filter = filter;
     return evd_ok();
-}
-
-static bool has_facets(const struct evd_study_filter *filter, struct evd_uuids facets) {
-    for (size_t i = 0; i < filter->required.count; i++)
-        if (!evd_uuids_contain(facets, filter->required.items[i])) return false;
-    for (size_t i = 0; i < filter->forbidden.count; i++)
-        if (evd_uuids_contain(facets, filter->forbidden.items[i])) return false;
-    return true;
 }
 
 /* One study at a time, in a scope: its gold may hold thousands of answers. */
@@ -135,11 +143,19 @@ static enum evd_gold_state gold_state_read(struct evd_call *call, const struct e
 static bool matches(struct evd_call *call, const struct evd_study_filter *filter, const struct evd_study *study,
                     struct evd_tags tags) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_uuids imports = {0};
-    if (filter->by_import) imports = evd_study_imports_read(call, study).ids;
+    struct evd_uuids imports = {0}, facets = {0};
+    if (!evd_study_exists(study) || evd_study_is_merged(study) || (study->removed != NULL) != filter->is_removed)
+        return false;
+    if (filter->by_import) imports = evd_study_imports_read(call, study);
+    for (size_t i = 0; i < imports.count; i++)
+        evd_facets_add_import(&facets, imports.items[i], arena);
     tags = evd_tags_visible(call->membership, call->caller, filter->workflow, study, tags, arena);
-    if (!has_facets(filter, evd_facets_of(filter->workflow, study, tags, imports, arena))) return false;
+    evd_facets_add_tags(&facets, tags, arena);
+    if (filter->rules != NULL) evd_facets_add_stages(&facets, filter->workflow, study, arena);
+    for (size_t i = 0; i < filter->condition_count; i++)
+        if (!evd_facet_condition_holds(&filter->conditions[i], facets)) return false;
     if (!filter->by_gold) return true;
+    assert(filter->rules != NULL); /* evd_study_filter_check */
     evd_uuid form = filter->rules->settings->form;
     return evd_view_sees_form_work(call, filter->workflow, study, form) &&
            (filter->gold_state == EVD_NONE_OF_gold_state || gold_state_read(call, study, form) == filter->gold_state);

@@ -3,6 +3,7 @@
 #define EVIDENCED_SRC_COMMANDS_STUDY_FILTER_H
 
 #include "evidenced/domain/stages/admission.h"
+#include "evidenced/index/study_index.h"
 #include "evidenced/runtime/call.h"
 #include "evidenced/runtime/parameter.h"
 
@@ -16,9 +17,11 @@ extern const struct evd_parameter evd_parameter_outcome, evd_parameter_vote, evd
 struct evd_study_filter {
     const struct evd_workflow *workflow;
     const struct evd_stage_rules *rules; /* NULL: no stage is named */
-    struct evd_uuids required;           /* facets, at least one; the first is likely to be the rarest */
-    struct evd_uuids forbidden;
-    bool by_tag, by_import, by_gold;
+    struct evd_facet_condition conditions[EVD_INDEX_CONDITIONS - 1];
+    size_t condition_count;
+    bool is_removed, by_tag, by_import, by_gold;
+    bool needs_records;             /* the conditions select too much, even apart from blinded tags */
+    evd_uuid own_tag;               /* the facet of the tag, if the caller set it */
     enum evd_gold_state gold_state; /* none: any */
 };
 

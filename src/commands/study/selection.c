@@ -1,49 +1,29 @@
-/*
- * A sorted page merges two sources: the index of the filter's first facet, and the studies that changed too recently
- * to be in it. The index only proposes; each study is checked as it is now.
- */
+/* The index proposes a page, and each of its studies is checked as it is in the snapshot, for this caller. */
 #include "commands/study/selection.h"
 
-#include "evidenced/base/uuid_map.h"
-#include "evidenced/workflow/listing.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/page.h"
 
-#include <stdlib.h>
-
-/* Limits for one page. */
-enum { RECENT_PER_FEED = 500, MOST_EXAMINED = 1000, LEAST_PER_SCAN = 50 };
+/* Studies that are read at once, that a request reads without a long read, and that a count takes from the index. */
+enum { PER_READ = 100, MOST_EXAMINED = 1000, PER_COUNT = 5000 };
 
 static const char *const sorts[] = {[EVD_SORT_TITLE] = "title",
                                     [EVD_SORT_AUTHOR] = "author",
                                     [EVD_SORT_YEAR] = "year",
                                     [EVD_SORT_ADDED] = "added",
                                     NULL};
-static const enum evd_index_number indexes[] = {[EVD_SORT_TITLE] = EVD_INDEX_listing_by_title,
-                                                [EVD_SORT_AUTHOR] = EVD_INDEX_listing_by_author,
-                                                [EVD_SORT_YEAR] = EVD_INDEX_listing_by_year,
-                                                [EVD_SORT_ADDED] = EVD_INDEX_listing_by_added};
-static const struct evd_page_order order = {.index = EVD_INDEX_listing_by_title, .count = 1, .kinds = {EVD_VALUE_TEXT}};
+static const struct evd_page_order order = {.count = 1, .kinds = {EVD_VALUE_TEXT}};
 
 const struct evd_parameter evd_parameter_sort = {.name = "sort", .kind = EVD_PARAMETER_CHOICE, .values = sorts};
 const struct evd_parameter evd_parameter_descending = {.name = "descending", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_query = {.name = "query", .kind = EVD_PARAMETER_TEXT}; /* may be empty */
 
-/* A place in the order. It holds its key, so that it outlives a reader's scope. */
-struct place {
-    evd_uuid id;
-    size_t key_bytes;
-    char key[EVD_SORT_KEY_BYTES];
-    int direction; /* 1, or -1 for descending */
-};
-
-struct walk {
-    const struct evd_study_filter *filter;
-    enum evd_study_sort sort;
-    int direction;
-    struct place reached; /* by the scan of the index; with a nil id, it is at the start */
-    struct evd_uuid_map recent;
-    struct place *matches;
-    size_t count;
-    bool indexing;
+struct selecting {
+    struct evd_call *call;
+    struct evd_study_filter filter;
+    struct evd_study_finder finder;
+    struct evd_index_query query;
+    struct evd_selection result;
 };
 
 bool evd_selection_is_wanted(const struct evd_call *call) {
@@ -65,137 +45,168 @@ struct evd_outcome evd_selection_check(struct evd_call *call) {
     if (is_search(call) && (evd_call_argument(call, &evd_parameter_sort).count > 0 ||
                             evd_call_argument(call, &evd_parameter_descending).number == 1))
         return evd_bad_parameter(call, "q", "cannot be used with `sort` or `descending`");
+    if (is_search(call) && evd_call_argument(call, &evd_parameter_query).count > 0)
+        return evd_bad_parameter(call, "q", "cannot be used with `query`");
     struct evd_outcome outcome = evd_study_filter_check(call);
     if (outcome.code != EVD_OK) return outcome;
     return is_search(call) ? evd_search_check(call) : evd_page_check(call, &order);
 }
 
-static struct place place_of(const struct walk *walk, evd_uuid id, struct evd_text key) {
-    struct place place = {.id = id, .direction = walk->direction};
-    place.key_bytes = key.size_bytes < sizeof place.key ? key.size_bytes : sizeof place.key;
-    if (place.key_bytes > 0) memcpy(place.key, key.bytes, place.key_bytes);
-    return place;
-}
-
-static struct evd_value value_of(const struct place *place) {
-    return (struct evd_value){.kind = EVD_VALUE_TEXT, .text = {place->key, place->key_bytes}};
-}
-
-static int compare_places(const void *left, const void *right) {
-    const struct place *a = left, *b = right;
-    int by_key = evd_text_compare(value_of(a).text, value_of(b).text);
-    return a->direction * (by_key != 0 ? by_key : evd_uuid_compare(a->id, b->id));
-}
-
-static void match_recent(struct evd_call *call, struct walk *walk) {
-    struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_listing_progress *progress = evd_listing_progress_read(call, walk->filter->workflow);
-    const bool matters[EVD_FEEDS] = {[EVD_FEED_STUDIES] = true,
-                                     [EVD_FEED_TAGS] = walk->filter->by_tag,
-                                     [EVD_FEED_CITATIONS] = walk->filter->by_import};
-    struct evd_uuids ids = {EVD_NEW_ARRAY(arena, evd_uuid, (size_t)EVD_FEEDS * RECENT_PER_FEED), 0};
-    for (enum evd_feed feed = EVD_FEED_STUDIES; feed <= EVD_FEED_CITATIONS; feed++) {
-        if (!matters[feed]) continue;
-        struct evd_feed_page page =
-            evd_feed_read(call, feed, evd_feed_cursor(progress, EVD_PASS_FIRST, feed), RECENT_PER_FEED + 1);
-        walk->indexing |= page.count > RECENT_PER_FEED;
-        for (size_t i = 0; i < page.count && i < RECENT_PER_FEED; i++) {
-            evd_uuid study = evd_feed_study(feed, page.records[i]);
-            if (evd_uuid_map_get(&walk->recent, study) != NULL) continue;
-            evd_uuid_map_put(&walk->recent, study, walk);
-            ids.items[ids.count++] = study;
+/* The studies with this identifier. A merged one is replaced by its primary. */
+static struct evd_uuids identified_read(struct evd_call *call, struct evd_text text) {
+    struct evd_uuids ids = evd_search_identifiers_read(call, text);
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, ids.count);
+    bool has_moved = true;
+    for (size_t depth = 0; has_moved && depth < EVD_LIMIT_STUDY_ALIASES; depth++) {
+        for (size_t i = 0; i < ids.count; i++)
+            EVD_WANT(call, STUDY, ids.items[i], &studies[i]);
+        evd_reader_fetch(call);
+        has_moved = false;
+        for (size_t i = 0; i < ids.count; i++) {
+            if (studies[i] == NULL || !evd_study_is_merged(studies[i])) continue;
+            ids.items[i] = studies[i]->removed->merged_into;
+            has_moved = true;
         }
     }
-    const struct evd_study **studies = evd_study_filter_read(call, walk->filter, ids);
-    for (size_t i = 0; i < ids.count; i++) {
-        if (studies[i] == NULL) continue;
-        struct place place = place_of(walk, ids.items[i], evd_sort_key_of(studies[i], walk->sort, arena));
-        if (evd_uuid_is_nil(walk->reached.id) || compare_places(&place, &walk->reached) > 0)
-            walk->matches[walk->count++] = place;
+    return ids;
+}
+
+/* An identifier need not be a valid query. */
+static struct evd_outcome read_text(struct selecting *state, struct evd_text text) {
+    struct evd_arena *arena = evd_call_arena(state->call);
+    struct evd_search_error error = {0};
+    if (evd_text_trim(text).size_bytes == 0) return evd_ok();
+    const struct evd_search_query *tree = state->result.query = evd_search_query_parse(text, arena, &error);
+    state->query.match = tree == NULL ? evd_text_from("") : evd_search_query_fts5(tree, arena);
+    state->query.also = identified_read(state->call, text);
+    if (tree != NULL || state->query.also.count > 0) return evd_ok();
+    return (struct evd_outcome){
+        .code = EVD_MALFORMED, .detail = error.message, .members = EVD_TEXT("\"parameter\":\"query\"")};
+}
+
+static struct evd_uuids ids_of(struct evd_call *call, const struct evd_index_hit *hits, size_t count) {
+    struct evd_uuids ids = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count), count};
+    for (size_t i = 0; i < count; i++)
+        ids.items[i] = hits[i].id;
+    return ids;
+}
+
+/* Moves the first `most` hits that pass the filter to the front, and returns their number. */
+static size_t keep_matches(const struct selecting *state, struct evd_index_result found, size_t most) {
+    size_t kept = 0;
+    for (size_t first = 0; first < found.count && kept < most; first += PER_READ) {
+        struct evd_reader_scope scope = evd_reader_scope_begin(state->call);
+        size_t count = found.count - first < PER_READ ? found.count - first : PER_READ;
+        const struct evd_study **studies =
+            evd_study_filter_read(state->call, &state->filter, ids_of(state->call, found.hits + first, count));
+        for (size_t i = 0; i < count && kept < most; i++)
+            if (studies[i] != NULL) found.hits[kept++] = found.hits[first + i];
+        evd_reader_scope_end(state->call, &scope);
+    }
+    return kept;
+}
+
+static int64_t count_by_reading(struct selecting *state, struct evd_index_query query) {
+    query.sort = EVD_SORT_ID;
+    query.limit = PER_COUNT;
+    for (int64_t total = 0;;) {
+        struct evd_index_result found = evd_study_finder_find(&state->finder, state->call, &query);
+        if (found.count > MOST_EXAMINED) evd_reader_begin_long(state->call);
+        if (found.count > 0) query.after = found.hits[found.count - 1];
+        total += (int64_t)keep_matches(state, found, found.count);
+        if (found.count < query.limit) return total;
     }
 }
 
-/* Examines the next `limit` entries of the index. False when it has no more. */
-static bool match_indexed(struct evd_call *call, struct walk *walk, size_t limit) {
-    struct evd_reader_scope scope = evd_reader_scope_begin(call);
-    const struct evd_value facet = {.kind = EVD_VALUE_UUID, .uuid = walk->filter->required.items[0]};
-    const struct evd_value after = value_of(&walk->reached);
-    const struct evd_scan scan = {.index = indexes[walk->sort],
-                                  .equal = &facet,
-                                  .equal_count = 1,
-                                  .after = evd_uuid_is_nil(walk->reached.id) ? NULL : &after,
-                                  .after_id = walk->reached.id,
-                                  .descending = walk->direction < 0,
-                                  .limit = limit};
-    const struct evd_study_listing *const *listings;
-    struct evd_uuids ids = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, limit), 0};
-    evd_reader_scan(call, &scan, &listings, &ids.count);
-    for (size_t i = 0; i < ids.count; i++)
-        ids.items[i] = listings[i]->base.id;
-    const struct evd_study **studies = evd_study_filter_read(call, walk->filter, ids);
-    for (size_t i = 0; i < ids.count; i++) {
-        walk->reached = place_of(walk, ids.items[i], evd_listing_key(listings[i], walk->sort));
-        if (studies[i] != NULL && evd_uuid_map_get(&walk->recent, ids.items[i]) == NULL)
-            walk->matches[walk->count++] = walk->reached;
-    }
-    evd_reader_scope_end(call, &scope);
-    return ids.count == limit;
+/* For a filter that the index cannot decide. The caller's own tags are never blinded, so it can count those. */
+static int64_t count_checked(struct selecting *state) {
+    struct evd_index_query own = state->query;
+    if (state->filter.needs_records) return count_by_reading(state, own);
+    own.conditions[own.condition_count++] = (struct evd_facet_condition){.facet = state->filter.own_tag};
+    struct evd_index_query shared = own;
+    shared.conditions[shared.condition_count - 1].is_negated = true;
+    own.counts = true;
+    own.limit = 1;
+    int64_t total = evd_study_finder_find(&state->finder, state->call, &own).total;
+    return total + count_by_reading(state, shared);
 }
 
-static struct evd_found_studies find_sorted(struct evd_call *call, const struct evd_study_filter *filter) {
-    struct evd_arena *arena = evd_call_arena(call);
-    size_t limit = call->page.limit, per_scan = limit < LEAST_PER_SCAN ? LEAST_PER_SCAN : limit + 1;
-    struct walk walk = {.filter = filter,
-                        .sort = (enum evd_study_sort)evd_call_argument(call, &evd_parameter_sort).number,
-                        .direction = evd_call_argument(call, &evd_parameter_descending).number == 1 ? -1 : 1,
-                        .matches =
-                            EVD_NEW_ARRAY(arena, struct place, (size_t)EVD_FEEDS * RECENT_PER_FEED + limit + per_scan)};
+/* As many hits as the query's limit that pass the filter. A cursor names a study, so it must be one of these. */
+static struct evd_index_result find_checked(struct selecting *state) {
+    struct evd_index_query query = state->query;
+    struct evd_index_result page = {.hits =
+                                        EVD_NEW_ARRAY(evd_call_arena(state->call), struct evd_index_hit, query.limit)};
+    for (query.limit = MOST_EXAMINED;; evd_reader_begin_long(state->call)) {
+        struct evd_index_result found = evd_study_finder_find(&state->finder, state->call, &query);
+        if (found.count > 0) query.after = found.hits[found.count - 1];
+        size_t kept = keep_matches(state, found, state->query.limit - page.count);
+        memcpy(page.hits + page.count, found.hits, kept * sizeof *page.hits);
+        page.count += kept;
+        if (found.count < query.limit || page.count == state->query.limit) return page;
+    }
+}
+
+static struct evd_index_result find(struct selecting *state) {
+    if (!state->filter.needs_records && !state->filter.by_tag) {
+        state->query.counts = state->result.has_total;
+        return evd_study_finder_find(&state->finder, state->call, &state->query);
+    }
+    struct evd_index_result page = find_checked(state);
+    page.total = (int64_t)page.count;
+    if (state->result.has_total && page.count == state->query.limit) page.total = count_checked(state);
+    return page;
+}
+
+static struct evd_found_studies find_sorted(struct selecting *state) {
+    struct evd_call *call = state->call;
+    struct evd_index_query *query = &state->query;
     struct evd_page_position start;
-    if (evd_page_position(call, &order, &start)) walk.reached = place_of(&walk, start.id, start.values[0].text);
-    evd_uuid_map_init(&walk.recent, arena, RECENT_PER_FEED);
-    match_recent(call, &walk);
-    /* A cursor names a study, so a scan of a tag must not stop at one whose tag the caller cannot see. */
-    size_t enough = walk.count + limit + 1, examined = 0;
-    bool more = true;
-    for (; more && walk.count < enough && (filter->by_tag || examined < MOST_EXAMINED); examined += per_scan) {
-        if (examined >= MOST_EXAMINED) evd_reader_begin_long(call);
-        more = match_indexed(call, &walk, per_scan);
+    query->sort = (enum evd_study_sort)evd_call_argument(call, &evd_parameter_sort).number;
+    query->descending = evd_call_argument(call, &evd_parameter_descending).number == 1;
+    query->limit = call->page.limit + 1;
+    if (evd_page_position(call, &order, &start)) {
+        struct evd_text key = evd_text_cut(start.values[0].text, EVD_SORT_KEY_BYTES);
+        query->after = (struct evd_index_hit){.id = start.id, .key_bytes = key.size_bytes};
+        memcpy(query->after.key, key.bytes, key.size_bytes);
     }
-    qsort(walk.matches, walk.count, sizeof *walk.matches, compare_places);
-    while (more && walk.count > 0 && compare_places(&walk.matches[walk.count - 1], &walk.reached) > 0)
-        walk.count--; /* recent studies beyond the scan belong to a later page */
-    if (walk.count > limit) {
-        more = true;
-        walk.count = limit;
-        walk.reached = walk.matches[limit - 1];
-    }
-    const struct evd_record last = {.id = walk.reached.id}, *records = &last;
-    const struct evd_page_scan end = {.order = &order, .records = &records, .count = 1, .more = more};
-    const struct evd_value key = value_of(&walk.reached);
-    struct evd_found_studies found = {.ids = {EVD_NEW_ARRAY(arena, evd_uuid, walk.count), walk.count},
-                                      .next = evd_page_next(call, &end, &key),
-                                      .indexing = walk.indexing};
-    for (size_t i = 0; i < walk.count; i++)
-        found.ids.items[i] = walk.matches[i].id;
-    return found;
+    struct evd_index_result page = find(state);
+    state->result.total = page.total;
+    if (page.count < query->limit) return (struct evd_found_studies){.ids = ids_of(call, page.hits, page.count)};
+    const struct evd_index_hit *hit = &page.hits[call->page.limit - 1];
+    const struct evd_record last = {.id = hit->id}, *records = &last;
+    const struct evd_page_scan end = {.order = &order, .records = &records, .count = 1, .more = true};
+    const struct evd_value key = {.kind = EVD_VALUE_TEXT, .text = {hit->key, hit->key_bytes}};
+    return (struct evd_found_studies){.ids = ids_of(call, page.hits, call->page.limit),
+                                      .next = evd_page_next(call, &end, &key)};
+}
+
+/* A search's cursor names a study before it is checked, so its index query must use nothing that blinding hides. */
+static void use_filter(struct selecting *state) {
+    const struct evd_study_filter *filter = &state->filter;
+    state->query.is_removed = filter->is_removed;
+    if (is_search(state->call) && (filter->by_tag || filter->by_gold)) return;
+    state->finder = (struct evd_study_finder){.workflow = filter->rules == NULL ? NULL : filter->workflow,
+                                              .by_tag = filter->by_tag,
+                                              .by_import = filter->by_import};
+    state->query.condition_count = filter->condition_count;
+    memcpy(state->query.conditions, filter->conditions, sizeof filter->conditions);
 }
 
 struct evd_selection evd_selection_read(struct evd_call *call, const struct evd_workflow *workflow) {
-    struct evd_study_filter filter;
-    struct evd_selection selection = {.refusal = evd_study_filter_of(call, workflow, &filter)};
-    if (selection.refusal.code != EVD_OK) return selection;
-    struct evd_found_studies found = is_search(call) ? evd_search_read(call) : find_sorted(call, &filter);
-    selection.next = found.next;
-    selection.indexing = found.indexing;
-    if (is_search(call)) {
-        selection.studies = evd_study_filter_read(call, &filter, found.ids);
-    } else {
-        selection.studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, found.ids.count);
-        for (size_t i = 0; i < found.ids.count; i++)
-            EVD_WANT(call, STUDY, found.ids.items[i], &selection.studies[i]);
-        evd_reader_fetch(call);
-    }
+    struct evd_argument text = evd_call_argument(call, &evd_parameter_query);
+    struct selecting state = {.call = call};
+    struct evd_selection *result = &state.result;
+    result->refusal = evd_study_filter_of(call, workflow, &state.filter);
+    if (result->refusal.code == EVD_OK && text.count > 0) result->refusal = read_text(&state, text.texts[0]);
+    if (result->refusal.code != EVD_OK) return *result;
+    use_filter(&state);
+    result->has_total = text.count > 0 && call->page.cursor.bytes == NULL;
+    struct evd_found_studies found =
+        is_search(call) ? evd_search_read(call, &state.finder, state.query) : find_sorted(&state);
+    result->next = found.next;
+    result->indexing = state.finder.indexing;
+    result->studies = evd_study_filter_read(call, &state.filter, found.ids);
     for (size_t i = 0; i < found.ids.count; i++)
-        if (selection.studies[i] != NULL) selection.studies[selection.count++] = selection.studies[i];
-    return selection;
+        if (result->studies[i] != NULL) result->studies[result->count++] = result->studies[i];
+    return *result;
 }

@@ -4,18 +4,22 @@
 
 #include "commands/search/search.h"
 #include "commands/study/filter.h"
+#include "evidenced/domain/search/query.h"
 
-extern const struct evd_parameter evd_parameter_sort, evd_parameter_descending;
+extern const struct evd_parameter evd_parameter_sort, evd_parameter_descending, evd_parameter_query;
 
 #define EVD_SELECTION_PARAMETERS                                                                                       \
-    EVD_FILTER_PARAMETERS, &evd_parameter_search, &evd_parameter_sort, &evd_parameter_descending
+    EVD_FILTER_PARAMETERS, &evd_parameter_search, &evd_parameter_sort, &evd_parameter_descending, &evd_parameter_query
 
 struct evd_selection {
     struct evd_outcome refusal; /* unless it is OK, the rest is empty */
     const struct evd_study **studies;
     size_t count;
     struct evd_text next;
-    bool indexing; /* some matches may be missing */
+    bool indexing;  /* some matches may be missing */
+    bool has_total; /* on the first page of a request with `query` */
+    int64_t total;
+    const struct evd_search_query *query; /* NULL: none */
 };
 
 /** Does the request have one of these parameters, or `stage` without `state`? */

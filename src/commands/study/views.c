@@ -318,6 +318,8 @@ static void list_derive(struct evd_call *call) {
                                       .next = evd_selection_is_wanted(call) ? state->selection.next
                                                                             : evd_list_next(call, &by_random_key, page),
                                       .indexing = state->selection.indexing};
+    if (state->selection.has_total) response.total = state->selection.total;
+    if (state->selection.has_total && response.total == 0) response.zero_total = EVD_TEXT("\"total\":0");
     evd_call_receipt(call, &evd_type_study_page, &response);
 }
 

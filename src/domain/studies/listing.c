@@ -9,16 +9,14 @@
 
 #include <assert.h>
 
-/* Change this name when facets or sort keys change: every project is then indexed again. */
-static const char listing_rules[] = "listing1";
-
 static evd_uuid facet(const char *kind, evd_uuid subject, evd_uuid person, struct evd_text value) {
     const struct evd_text parts[] = {evd_uuid_part(&subject), evd_uuid_part(&person), value};
     return evd_uuid_derive(kind, parts, sizeof parts / sizeof *parts);
 }
 
-evd_uuid evd_facet_presence(bool is_removed) {
-    return facet("presence", evd_uuid_nil(), evd_uuid_nil(), evd_text_from(is_removed ? "removed" : "there"));
+bool evd_facet_condition_holds(const struct evd_facet_condition *condition, struct evd_uuids facets) {
+    bool has = evd_uuids_contain(facets, condition->facet) || evd_uuids_contain(facets, condition->alternative);
+    return has != condition->is_negated;
 }
 
 evd_uuid evd_facet_stage(evd_uuid stage) {
@@ -41,12 +39,12 @@ evd_uuid evd_facet_gold(evd_uuid stage, bool has_gold) {
     return facet("gold", stage, evd_uuid_nil(), evd_text_from(has_gold ? "any" : "none"));
 }
 
-evd_uuid evd_facet_tag(struct evd_text name) {
+evd_uuid evd_facet_tag(evd_uuid author, struct evd_text name) {
     char lower[EVD_TAG_NAME_BYTES] = {0};
     assert(name.size_bytes <= sizeof lower);
     for (size_t i = 0; i < name.size_bytes; i++)
         lower[i] = (char)(name.bytes[i] >= 'A' && name.bytes[i] <= 'Z' ? name.bytes[i] - 'A' + 'a' : name.bytes[i]);
-    return facet("tag", evd_uuid_nil(), evd_uuid_nil(), (struct evd_text){lower, name.size_bytes});
+    return facet("tag", evd_uuid_nil(), author, (struct evd_text){lower, name.size_bytes});
 }
 
 evd_uuid evd_facet_import(evd_uuid import) {
@@ -71,27 +69,31 @@ static void add_screening(struct evd_uuids *facets, const struct evd_stage_rules
     }
 }
 
-struct evd_uuids evd_facets_of(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_tags tags,
-                               struct evd_uuids imports, struct evd_arena *arena) {
-    struct evd_uuids facets = {0};
-    if (!evd_study_exists(study) || evd_study_is_merged(study)) return facets;
-    add(&facets, evd_facet_presence(study->removed != NULL), arena);
-    for (size_t i = 0; i < tags.count; i++)
-        add(&facets, evd_facet_tag(tags.items[i].name), arena);
-    for (size_t i = 0; i < imports.count; i++)
-        add(&facets, evd_facet_import(imports.items[i]), arena);
+void evd_facets_add_tags(struct evd_uuids *facets, struct evd_tags tags, struct evd_arena *arena) {
+    for (size_t i = 0; i < tags.count; i++) {
+        add(facets, evd_facet_tag(tags.items[i].author, tags.items[i].name), arena);
+        if (tags.items[i].is_shared) add(facets, evd_facet_tag(evd_uuid_nil(), tags.items[i].name), arena);
+    }
+}
+
+void evd_facets_add_import(struct evd_uuids *facets, evd_uuid import, struct evd_arena *arena) {
+    if (!evd_uuid_is_nil(import)) add(facets, evd_facet_import(import), arena);
+}
+
+void evd_facets_add_stages(struct evd_uuids *facets, const struct evd_workflow *workflow, const struct evd_study *study,
+                           struct evd_arena *arena) {
+    if (!evd_study_is_there(study)) return;
     struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
         if (!evd_position_counts(evd_position_in_stage(workflow, rules, &facts, arena))) continue;
-        add(&facets, evd_facet_stage(rules->settings->stage), arena);
-        if (rules->profile != NULL) add_screening(&facets, rules, study, arena);
+        add(facets, evd_facet_stage(rules->settings->stage), arena);
+        if (rules->profile != NULL) add_screening(facets, rules, study, arena);
         if (rules->form == NULL || !evd_position_counts(evd_position_in_stage_form(workflow, rules, &facts, arena)))
             continue;
         bool has_gold = !evd_uuid_is_nil(evd_task_find(study, rules->settings->form)->gold);
-        add(&facets, evd_facet_gold(rules->settings->stage, has_gold), arena);
+        add(facets, evd_facet_gold(rules->settings->stage, has_gold), arena);
     }
-    return facets;
 }
 
 static struct evd_text words_key(struct evd_text text, struct evd_arena *arena) {
@@ -104,38 +106,10 @@ struct evd_text evd_sort_key_of(const struct evd_study *study, enum evd_study_so
     case EVD_SORT_TITLE: return words_key(study->title, arena);
     case EVD_SORT_AUTHOR: return words_key(study->authors, arena);
     case EVD_SORT_YEAR: return evd_text_print(arena, "%04lld", (long long)study->year);
+    case EVD_SORT_ID: return evd_uuid_part(&study->base.id);
     case EVD_SORT_ADDED: break;
     }
     return evd_text_print(arena, "%014lld", (long long)study->added_at);
-}
-
-struct evd_text evd_listing_key(const struct evd_study_listing *listing, enum evd_study_sort sort) {
-    switch (sort) {
-    case EVD_SORT_TITLE: return listing->title_key;
-    case EVD_SORT_AUTHOR: return listing->author_key;
-    case EVD_SORT_YEAR: return listing->year_key;
-    case EVD_SORT_ADDED: break;
-    }
-    return listing->added_key;
-}
-
-struct evd_study_listing evd_listing_of(const struct evd_study *study, struct evd_uuids facets,
-                                        struct evd_arena *arena) {
-    if (facets.count == 0) return (struct evd_study_listing){0};
-    return (struct evd_study_listing){.facets = facets,
-                                      .title_key = evd_sort_key_of(study, EVD_SORT_TITLE, arena),
-                                      .author_key = evd_sort_key_of(study, EVD_SORT_AUTHOR, arena),
-                                      .year_key = evd_sort_key_of(study, EVD_SORT_YEAR, arena),
-                                      .added_key = evd_sort_key_of(study, EVD_SORT_ADDED, arena)};
-}
-
-bool evd_listing_covers(const struct evd_study_listing *stored, const struct evd_study_listing *listing) {
-    if (stored == NULL || listing->facets.count == 0) return listing->facets.count == 0;
-    for (enum evd_study_sort sort = EVD_SORT_TITLE; sort <= EVD_SORT_ADDED; sort++)
-        if (!evd_text_equal(evd_listing_key(stored, sort), evd_listing_key(listing, sort))) return false;
-    for (size_t i = 0; i < listing->facets.count; i++)
-        if (!evd_uuids_contain(stored->facets, listing->facets.items[i])) return false;
-    return true;
 }
 
 static int64_t edition_of(const struct evd_profile *profile) {
@@ -143,7 +117,7 @@ static int64_t edition_of(const struct evd_profile *profile) {
 }
 
 evd_uuid evd_listing_fingerprint(const struct evd_workflow *workflow) {
-    evd_uuid digest = facet(listing_rules, evd_uuid_nil(), evd_uuid_nil(), EVD_TEXT(""));
+    evd_uuid digest = facet(EVD_LISTING_RULES, evd_uuid_nil(), evd_uuid_nil(), EVD_TEXT(""));
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
         const int64_t editions[] = {edition_of(rules->profile), edition_of(rules->required)};
@@ -153,7 +127,7 @@ evd_uuid evd_listing_fingerprint(const struct evd_workflow *workflow) {
                                          evd_uuid_part(&rules->settings->requires_include),
                                          {(const char *)editions, sizeof editions}};
         /* Independent of the order of the stages, which a new name changes. */
-        evd_uuid link = evd_uuid_derive(listing_rules, parts, sizeof parts / sizeof *parts);
+        evd_uuid link = evd_uuid_derive(EVD_LISTING_RULES, parts, sizeof parts / sizeof *parts);
         for (size_t at = 0; at < sizeof digest.bytes; at++)
             digest.bytes[at] ^= link.bytes[at];
     }

@@ -63,7 +63,7 @@ struct evd_tags evd_tags_visible(const struct evd_membership *viewer, evd_uuid i
                                  const struct evd_study *study, struct evd_tags tags, struct evd_arena *arena) {
     if (tags.count == 0) return tags;
     bool sees_shared = evd_shared_tags_are_visible(viewer, id, workflow, study, arena);
-    struct evd_tags visible = {.items = EVD_NEW_ARRAY(arena, struct evd_tag, tags.count), .newest = tags.newest};
+    struct evd_tags visible = {.items = EVD_NEW_ARRAY(arena, struct evd_tag, tags.count)};
     for (size_t i = 0; i < tags.count; i++)
         if (evd_uuid_equal(tags.items[i].author, id) || (tags.items[i].is_shared && sees_shared))
             visible.items[visible.count++] = tags.items[i];

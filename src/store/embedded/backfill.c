@@ -25,7 +25,8 @@ struct backfill {
     struct evd_entries entries;
     char marker_key[MARKER_KEY_BYTES]; /* of the current index */
     bool changed;
-    char *error; /* EVD_EMBEDDED_ERROR_BYTES */
+    bool dropped[UINT8_MAX]; /* by index number: it had entries */
+    char *error;             /* EVD_EMBEDDED_ERROR_BYTES */
 };
 
 static rocksdb_column_family_handle_t *index_family(const struct backfill *fill) {
@@ -78,6 +79,7 @@ static bool drop_index(struct backfill *fill, uint8_t number) {
         size_t size_bytes = 0;
         const char *entry = rocksdb_iter_key(at, &size_bytes);
         if ((uint8_t)entry[0] != number) break;
+        fill->dropped[number] = true;
         rocksdb_writebatch_singledelete_cf(fill->batch, index_family(fill), entry, size_bytes);
         if (rocksdb_writebatch_count(fill->batch) >= BATCH_ITEMS && !write_batch(fill)) return false;
     }
@@ -166,6 +168,15 @@ static bool update_index(struct backfill *fill, uint8_t number, const struct evd
     return drop_index(fill, number) && build_index(fill, index, &marker, false);
 }
 
+/* Returns their disk space. Nothing else would, because nobody writes those ranges again. */
+static void compact_dropped(const struct backfill *fill) {
+    for (int number = 0; number < UINT8_MAX; number++) {
+        const char first = (char)number, end = (char)(number + 1);
+        if (fill->dropped[number] && evd_space_admits(&fill->store->space, 0))
+            rocksdb_compact_range_cf(fill->store->database.base, index_family(fill), &first, 1, &end, 1);
+    }
+}
+
 bool evd_indexes_backfill(struct evd_embedded *store, const struct evd_embedded_options *options,
                           char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     const struct evd_index *by_number[UINT8_MAX] = {0};
@@ -188,5 +199,7 @@ bool evd_indexes_backfill(struct evd_embedded *store, const struct evd_embedded_
     rocksdb_iter_destroy(fill.records);
     rocksdb_writebatch_destroy(fill.batch);
     rocksdb_readoptions_destroy(fill.read);
-    return ok && (!fill.changed || evd_database_flush(database, ret_error));
+    ok = ok && (!fill.changed || evd_database_flush(database, ret_error));
+    if (ok) compact_dropped(&fill);
+    return ok;
 }

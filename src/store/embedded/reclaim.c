@@ -1,5 +1,5 @@
 /*
- * Returns the disk space of deleted large records, which are the batches of imports. RocksDB does so only when other
+ * Returns the disk space of deleted batches of imports and of retired collections. RocksDB does so only when other
  * writes cause a compaction, and a quiet store has none.
  *
  * Commits count the deleted bytes per project and collection. Once deletions pause, a thread compacts each range of
@@ -35,7 +35,10 @@ void evd_reclaim_account(struct evd_embedded *store, const struct evd_write *wri
     const struct evd_file_layout *layout = store->base.catalogue->files;
     struct evd_reclaim *reclaim = &store->reclaim;
     for (size_t i = 0; i < count; i++) {
-        if (writes[i].kind != EVD_DELETE || writes[i].before.size_bytes < LARGE_RECORD_BYTES) continue;
+        if (writes[i].kind != EVD_DELETE) continue;
+        bool is_retired =
+            store->base.catalogue->is_retired != NULL && store->base.catalogue->is_retired(writes[i].key.in);
+        if (writes[i].before.size_bytes < LARGE_RECORD_BYTES && !is_retired) continue;
         if (layout != NULL && writes[i].key.in == layout->chunks) continue; /* its bytes are in a file */
         (void)pthread_mutex_lock(&reclaim->mutex);
         garbage_of(reclaim, &writes[i].key)->size_bytes += writes[i].before.size_bytes;

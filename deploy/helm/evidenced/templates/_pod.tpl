@@ -127,7 +127,7 @@ spec:
     {{- if .Values.mongodb.uri }}
     - name: data
       emptyDir:
-        sizeLimit: 3Gi
+        sizeLimit: {{ .Values.mongodb.dataSize | default "6Gi" }}
     {{- end }}
     - name: jwks
       configMap:

@@ -10,7 +10,6 @@ enum { EVD_TAG_NAME_BYTES = 100, EVD_TAGS_OF_STUDY = 500, EVD_TAG_NAMES_OF_MEMBE
 struct evd_tags {
     struct evd_tag *items;
     size_t count;
-    evd_stamp newest; /* of the records that they came from */
 };
 
 /** The author's tag of this name, or NULL. `record` may be NULL. Names are equal if only the case of A to Z differs. */
