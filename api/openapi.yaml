@@ -9619,6 +9619,279 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/duplicates/count:
+    get:
+      operationId: countDuplicates
+      tags:
+        - Duplicates
+      summary: Count the duplicate queue
+      description: |-
+        The number of pairs on all pages of the queue.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DuplicateQueueSize"
+              example:
+                queued: 12
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CountDuplicates
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/doubtful-merges:
+    get:
+      operationId: listDoubtfulMerges
+      tags:
+        - Duplicates
+      summary: List the automatic merges to check
+      description: |-
+        Records that a search merged, or an import matched by DOI, and that today's rules would keep apart. Lists the first 20; split or approve them to see more.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DoubtfulMergeList"
+              example:
+                items:
+                  - id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    studyId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011
+                    aliasId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90012
+                    kept:
+                      title: Acupuncture after stroke
+                      authors: Wang XM
+                    hidden:
+                      title: Acupuncture after stroke
+                      authors: Wang DW
+                total: 1
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListDoubtfulMerges
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/doubtful-merges/approval:
+    post:
+      operationId: approveMerge
+      tags:
+        - Duplicates
+      summary: Approve a doubtful merge
+      description: |-
+        Takes it off the list and out of the checks. The study can still be split.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MergeApprovalRequest"
+            example:
+              mergeId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ApproveMerge
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/studies/{study}/lock:
     post:
       operationId: acquireLock
@@ -37415,6 +37688,51 @@ components:
           type: string
           format: date-time
           description: When writes were allowed again.
+    DoubtfulMergeList:
+      type: object
+      description: The automatic merges to check.
+      required:
+        - items
+        - total
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/DoubtfulMergeView"
+          description: The first 20.
+        total:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of all.
+    DoubtfulMergeView:
+      type: object
+      description: An automatic merge that today's rules would not make.
+      required:
+        - id
+        - studyId
+        - kept
+        - hidden
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The merge.
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        aliasId:
+          type: string
+          format: uuid
+          description: The study to split off. Absent when an import matched the record.
+        kept:
+          $ref: "#/components/schemas/StudyRow"
+          description: The record that stayed.
+        hidden:
+          $ref: "#/components/schemas/StudyRow"
+          description: The record that was merged into it.
     DraftBaseOrNull:
       type:
         - object
@@ -37967,6 +38285,17 @@ components:
           maxLength: 200
           x-max-bytes: 200
           description: The `cursor` of the next page; null on the last.
+    DuplicateQueueSize:
+      type: object
+      description: The size of the duplicate queue.
+      required:
+        - queued
+      properties:
+        queued:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Pairs that await a decision.
     DuplicateUnitRequest:
       type: object
       description: A saved unit instance to copy.
@@ -42441,6 +42770,17 @@ components:
           format: int64
           minimum: 1
           description: Incremented with each change to the record.
+    MergeApprovalRequest:
+      type: object
+      description: The approval of a doubtful merge.
+      required:
+        - mergeId
+      properties:
+        mergeId:
+          type: string
+          format: uuid
+          description: Its id in the list.
+      additionalProperties: false
     MergeRequest:
       type: object
       description: A merge.

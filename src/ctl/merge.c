@@ -79,18 +79,22 @@ const struct evd_ctl_verb evd_ctl_verb_duplicates_find = {
     .run = find_duplicates,
 };
 
-static void show_study(struct evd_ctl *ctl, const json_t *pair, const char *role) {
+static void show_record(struct evd_ctl *ctl, const json_t *record) {
     static const char *const fields[] = {"title", "authors", "year", "journal", "volume",
                                          "issue", "pages",   "doi",  "pmid"};
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        struct evd_text value = evd_ctl_cell(ctl, record, fields[i]);
+        if (value.size_bytes > 0)
+            evd_ctl_print_line(evd_text_print(&ctl->arena, "    %-8s %s", fields[i], value.bytes).bytes);
+    }
+}
+
+static void show_study(struct evd_ctl *ctl, const json_t *pair, const char *role) {
     const json_t *study = json_object_get(pair, role);
     evd_ctl_print_line(evd_text_print(&ctl->arena, "  %s %s%s", role, evd_ctl_member(study, "id"),
                                       json_is_true(json_object_get(study, "hasWork")) ? " (has review work)" : "")
                            .bytes);
-    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
-        struct evd_text value = evd_ctl_cell(ctl, json_object_get(study, "record"), fields[i]);
-        if (value.size_bytes > 0)
-            evd_ctl_print_line(evd_text_print(&ctl->arena, "    %-8s %s", fields[i], value.bytes).bytes);
-    }
+    show_record(ctl, json_object_get(study, "record"));
 }
 
 static enum evd_ctl_exit list_pairs(struct evd_ctl *ctl, enum evd_ctl_path path) {
@@ -157,4 +161,42 @@ const struct evd_ctl_verb evd_ctl_verb_duplicates_reopen = {
     EVD_CTL_PROJECT_VERB("duplicates reopen", "PAIR", ID, 1, WITH_REASON, 0),
     .summary = "Put a rejected pair back in the queue.",
     .run = reopen_duplicate,
+};
+
+static enum evd_ctl_exit list_doubtful(struct evd_ctl *ctl) {
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_DOUBTFUL_MERGES, NULL, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) {
+        const json_t *items = json_object_get(response.json, "items");
+        for (size_t i = 0; i < json_array_size(items); i++) {
+            const json_t *item = json_array_get(items, i);
+            evd_ctl_show_object(ctl, item, (const char *const[]){"kept", "hidden", NULL});
+            evd_ctl_print_line("  kept");
+            show_record(ctl, json_object_get(item, "kept"));
+            evd_ctl_print_line("  hidden");
+            show_record(ctl, json_object_get(item, "hidden"));
+            evd_ctl_print_line("");
+        }
+        evd_ctl_show_object(ctl, response.json, (const char *const[]){"items", NULL});
+    }
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_duplicates_doubtful = {
+    EVD_CTL_PROJECT_VERB("duplicates doubtful", "", TEXT, 0, EVD_CTL_READING, 0),
+    .summary = "Show automatic merges that today's rules would not make.",
+    .run = list_doubtful,
+};
+
+static enum evd_ctl_exit approve_merge(struct evd_ctl *ctl) {
+    return evd_ctl_post(ctl, EVD_CTL_PATH_APPROVE_MERGE, NULL, json_pack("{ss}", "mergeId", evd_ctl_operand_id(ctl)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_duplicates_approve = {
+    EVD_CTL_PROJECT_VERB("duplicates approve", "MERGE", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Keep a doubtful merge, and take it off that list.",
+    .run = approve_merge,
 };

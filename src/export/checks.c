@@ -89,9 +89,13 @@ static bool report_write(struct evd_call *call, struct evd_export_stream *stream
 /* The passes. */
 
 static const struct evd_export_source report_source = {.read = report_read, .write = report_write};
-static const struct evd_export_source *const passes[] = {&evd_source_check_project, &evd_source_check_pairs,
-                                                         &evd_source_check_gold,    &evd_source_check_results,
-                                                         &evd_source_check_studies, &report_source};
+static const struct evd_export_source *const passes[] = {&evd_source_check_project,
+                                                         &evd_source_check_pairs,
+                                                         &evd_source_check_merges,
+                                                         &evd_source_check_gold,
+                                                         &evd_source_check_results,
+                                                         &evd_source_check_studies,
+                                                         &report_source};
 
 static void release_arena(void *arena) {
     evd_arena_done(arena);

@@ -2,7 +2,7 @@
  * The checks before publishing. They are an export, so that they see the project exactly as its files do: at one cut,
  * a page at a time, through the same readers.
  *
- *   the flow and the stages ► duplicate pairs ► gold against its candidates ► each form's results ► the studies ►
+ *   the flow and the stages ► pairs and merges ► gold against its candidates ► each form's results ► the studies ►
  * report
  *
  * Each pass is a source with a fresh stream->part. Only the last writes anything.
@@ -11,6 +11,7 @@
 #define EVIDENCED_SRC_EXPORT_CHECKS_H
 
 #include "evidenced/domain/results/checklist.h"
+#include "evidenced/workflow/doubtful_merges.h"
 #include "export/stream.h"
 #include "export/study_labels.h"
 
@@ -26,6 +27,7 @@ struct evd_checks {
     bool is_flow_incomplete;
     struct evd_value after[2];  /* index values of the pass's last record; its id is in stream->part.after */
     struct evd_uuid_map paired; /* the studies of open duplicate pairs; each has a digest of its partners */
+    struct evd_merge_walk merge_walk;
     struct evd_study_labels labels;
     struct evd_uuid_map shown; /* struct evd_finding_study of each named study */
 };
@@ -36,8 +38,8 @@ void evd_checks_note(struct evd_checks *checks, struct evd_checklist_case observ
 extern const struct evd_export_source evd_source_checks;
 
 /* Its passes. */
-extern const struct evd_export_source evd_source_check_project, evd_source_check_pairs, evd_source_check_gold,
-    evd_source_check_results, evd_source_check_studies;
+extern const struct evd_export_source evd_source_check_project, evd_source_check_pairs, evd_source_check_merges,
+    evd_source_check_gold, evd_source_check_results, evd_source_check_studies;
 extern const struct evd_result_format evd_checks_result_format;
 
 /** For the pass that names the studies: count this run's cases now. */

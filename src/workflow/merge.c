@@ -1,6 +1,8 @@
 #include "evidenced/workflow/merge.h"
 
+#include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/references/merge.h"
+#include "evidenced/domain/studies/link.h"
 #include "evidenced/records/keys.h"
 
 static const struct evd_study *read_study(struct evd_call *call, evd_uuid id) {
@@ -152,10 +154,31 @@ struct evd_pair_studies *evd_pair_studies_read(struct evd_call *call, const stru
     for (size_t i = 0; i < count; i++) {
         const struct evd_study *a = evd_study_primary_read(call, studies[i].primary);
         const struct evd_study *b = evd_study_primary_read(call, studies[i].duplicate);
-        if (!evd_study_is_there(a) || !evd_study_is_there(b) || evd_uuid_equal(a->base.id, b->base.id)) continue;
+        if (!evd_study_is_there(a) || !evd_study_is_there(b) || evd_uuid_equal(evd_link_group(a), evd_link_group(b)))
+            continue;
         bool keeps_a = evd_study_is_better_primary(a, b);
         studies[i] =
             (struct evd_pair_studies){.primary = keeps_a ? a : b, .duplicate = keeps_a ? b : a, .is_open = true};
     }
     return studies;
+}
+
+static const struct evd_reference_features *read_group(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_study *members[EVD_LIMIT_STUDY_ALIASES + 1] = {study};
+    struct evd_reference_features *group =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_reference_features, study->aliases.count + 1);
+    for (size_t i = 0; i < study->aliases.count; i++)
+        EVD_WANT(call, STUDY, study->aliases.items[i], &members[i + 1]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i <= study->aliases.count; i++) {
+        if (members[i] == NULL) continue;
+        const struct evd_study own = evd_study_without_merge_fill(members[i]);
+        group[i] = evd_reference_features_of(&own, evd_call_arena(call));
+    }
+    return group;
+}
+
+bool evd_studies_are_certain_duplicates(struct evd_call *call, const struct evd_study *a, const struct evd_study *b) {
+    const struct evd_reference_features *first = read_group(call, a);
+    return evd_duplicate_groups_match(first, a->aliases.count + 1, read_group(call, b), b->aliases.count + 1);
 }

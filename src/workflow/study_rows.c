@@ -2,9 +2,10 @@
 
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/results/flow.h"
-#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/screening/set_aside.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/workflow/merge.h"
 
 void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, size_t count) {
     *rows = (struct evd_study_rows){.call = call, .count = count};
@@ -99,23 +100,19 @@ size_t evd_study_rows_match(struct evd_study_rows *rows, struct evd_matcher *mat
     return refused;
 }
 
-/* A study that was set aside is screened after all when other methods, such as citation searching, find it again. */
+/* Other methods, such as citation searching, may find a study that was set aside, or one of its aliases. */
 static void read_recall(struct evd_study_rows *rows, struct evd_incoming_row *row) {
-    struct evd_arena *arena = evd_call_arena(rows->call);
-    if (row->stored == NULL || row->stored->bulk_lock != NULL) return;
-    for (size_t i = 0; i < rows->workflow->count; i++) {
-        const struct evd_stage_rules *rules = &rows->workflow->stages[i];
-        const struct evd_import_source *source;
-        if (rules->settings->closure == NULL ||
-            evd_study_stage_position(rules, row->stored, arena) != EVD_POSITION_SET_ASIDE)
-            continue;
-        EVD_WANT(rows->call, IMPORT_SOURCE, row->citation.import, &source);
-        evd_reader_fetch(rows->call);
-        if (!evd_flow_is_other_method(source)) return;
-        if (row->recall == NULL) row->recall = evd_study_updates_read(rows->call, rows->workflow, &row->stored, 1);
-        evd_screening_apply(row->recall->study, rules->profile, NULL,
-                            arena); /* a Pending outcome: screening has begun */
-    }
+    const struct evd_study *study = evd_study_primary_read(rows->call, row->stored);
+    const struct evd_import_source *source;
+    if (study == NULL || study->bulk_lock != NULL ||
+        !evd_study_is_set_aside(rows->workflow, study, evd_call_arena(rows->call)))
+        return;
+    EVD_WANT(rows->call, IMPORT_SOURCE, row->citation.import, &source);
+    evd_reader_fetch(rows->call);
+    if (!evd_flow_is_other_method(source)) return;
+    const struct evd_study_update *update = evd_study_updates_read(rows->call, rows->workflow, &study, 1);
+    evd_study_return_to_screening(rows->workflow, update->study, evd_call_arena(rows->call));
+    *(study == row->stored ? &row->recall : &row->primary_recall) = update;
 }
 
 size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
@@ -219,6 +216,14 @@ static void write_study(struct evd_study_rows *rows, const struct evd_incoming_r
     }
 }
 
+/* A row that matched the primary itself has recalled it already. */
+static void write_primary_recall(struct evd_call *call, struct evd_uuid_map *written,
+                                 const struct evd_study_update *update) {
+    if (update == NULL || evd_uuid_map_get(written, update->study->base.id) != NULL) return;
+    evd_uuid_map_put(written, update->study->base.id, update->study);
+    evd_study_update_write(call, update);
+}
+
 void evd_study_rows_write(struct evd_study_rows *rows) {
     struct evd_call *call = rows->call;
     struct evd_uuid_map studies, fingerprints;
@@ -245,6 +250,7 @@ void evd_study_rows_write(struct evd_study_rows *rows) {
     }
     for (size_t i = 0; i < rows->count; i++) {
         if (first_use[i] != NULL) write_study(rows, &rows->items[i], first_use[i]);
+        write_primary_recall(call, &studies, rows->items[i].primary_recall);
         write_fingerprint(call, &fingerprints, rows->items[i].keys.fingerprint);
         write_fingerprint(call, &fingerprints, rows->items[i].keys.variant);
     }

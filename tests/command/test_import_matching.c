@@ -330,6 +330,13 @@ START_TEST(abstracts_and_letters_that_share_a_doi_stay_apart_in_doubt) {
         {"Aspirin,Li Y,", "Aspirin,Collins P,", "2 0 0"},
         {"Aspirin,Müller P,145", "Aspirin,Peter Mueller,145", "1 1 0"},
         {"Aspirin,Lund A,145", "Aspirin,ASPREE Group,145", "1 1 0"},
+        {"Aspirin,Wang XM; Li H,145", "Aspirin,Wang XL; Zhao M,145", "2 0 0"},
+        {"Aspirin,Ada Lund,145", "Aspirin,Ada Lind,145", "2 0 0"},
+        {"Melatonin 1.5 mg,Lund A,S4", "Melatonin 15 mg,Lund A,S5", "2 0 0"},
+        {"Melatonin 1.5 mg,Lund A,", "Melatonin 15 mg,Lund A,", "2 0 0"},
+        {"Walking at a speed of 1,Lund A,", "Walking at a speed of 1.5,Lund A,", "2 0 0"},
+        {"Melatonin,Lund A,S4", "Melatonin,Lund A,S90", "2 0 0"},
+        {"Exercise in heart failure,Lund A,S7", "Exercise in heart failure: costs,Lund A,S7", "2 0 0"},
     };
     begin();
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
+import { fileOf } from '../http/support/bulk.js';
+import { find, paper } from '../http/support/merging.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, faults, launch, newProfile, sees, skip, textbox } from './browser.js';
@@ -81,12 +83,32 @@ test('settling a conflict opens the next', { skip }, async () => {
   await sees(page, 'No votes are in conflict');
 });
 
+test('the duplicate queue works by keyboard, and an earlier merge can be split', { skip }, async () => {
+  const { review, ada, page, open } = await begin('single', ['Rowing']);
+  await review.addStudies([{ ...paper(1), volume: '3' }, paper(1), ...[2, 3, 4].flatMap(n => [paper(n), { ...paper(n), year: 2019 }])]);
+  await find(review);
+  await body(ada.finish(`${review.path}/bulk-updates`, fileOf(`studyId,year\n${review.studies[1]},2001\n`)));
+  await open('duplicates');
+  await sees(page, '3 pairs left');
+  await sees(page, '1 earlier merge to check');
+  await audit(page, 'duplicate-queue');
+  const steps = [['b', '2 pairs left'], ['u', '3 pairs left'], ['r', 'Which is the main report'], ['2', '2 pairs left'], ['u', '3 pairs left'], ['n', '2 pairs left'], ['a', '1 pair left']] as const;
+  for (const [key, result] of steps) {
+    await page.locator('.pair-actions button:not([aria-disabled])').first().waitFor();
+    await page.keyboard.press(key);
+    await sees(page, result);
+  }
+  await click(page, 'Split');
+  await page.getByText('1 earlier merge to check').waitFor({ state: 'detached' });
+  assert.equal((await body(ada.get(`${review.path}/studies`))).items.length, 8);
+});
+
 test('a double click dismisses one pair, which can be undone, and unpublished criteria survive a reload', { skip }, async () => {
   const { review, ada, page, open } = await begin('single', ['Walking', 'Walking', 'Swimming', 'Swimming']);
   const queued = async () => (await body(ada.get(`${review.path}/duplicates`))).items.length;
   await open('duplicates');
   await click(page, 'Find duplicates');
-  await page.getByRole('button', { name: 'Not duplicates' }).nth(1).waitFor();
+  await sees(page, '2 pairs left');
   await button(page, 'Not duplicates').dblclick({ delay: 100 });
   await sees(card(page, 'Kept apart'), 'Check again');
   await audit(page, 'kept-apart');

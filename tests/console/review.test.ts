@@ -88,6 +88,10 @@ async function importSearches(page: Page) {
     await look(page, 'duplicates', 760);
     await click(page, 'Merge, keep A');
   }
+  for (let left = searches.errata; left > 0; left--) {
+    await sees(page, new RegExp(`^${left} pairs? left`));
+    await click(page, 'Not duplicates');
+  }
   await sees(page, 'No pairs are waiting');
 }
 

@@ -8,6 +8,8 @@ export type Searches = {
   criteria: string;
   files: { source: string; name: string; text: string; records: number; present: number }[];
   hasDoubtfulPair: boolean;
+  /** Each is queued with its article. */
+  errata: number;
   records: number;
   studies: number;
   /** How their titles begin. Every other study is excluded on its abstract. */
@@ -24,6 +26,7 @@ function vendors(directory: string): Searches {
     criteria: 'Descriptions of new species.\nNo reviews or errata.',
     files: [file('Embase', 'embase.ris', 0), file('Scopus', 'scopus.ris', 0), file('CINAHL', 'ebsco.csv', 1)],
     hasDoubtfulPair: false,
+    errata: 2,
     records: 30,
     studies: 29,
     included: ['A new abelisaurid', 'A new spinosaurid'],
@@ -49,6 +52,7 @@ function samples(): Searches {
       { source: 'CINAHL', name: 'cinahl.csv', text: ['Title,Authors,Year,Journal,DOI,Abstract', ...csv].join('\n'), records: 6, present: 2 },
     ],
     hasDoubtfulPair: true,
+    errata: 0,
     records: 13,
     studies: 10,
     included: ['Nurse-led education and adherence to inhaled treatment in older', 'Community pharmacist review'],

@@ -211,7 +211,7 @@ test('a search merges certain pairs without work, and never offers a rejected or
   assert.match(ctl('duplicates find --queue-only'), /queued +2/);
   assert.match(ctl('duplicates list'), /agree +title.*primary.*Okafor4/s);
   const [one, other] = await queue(review);
-  for (const line of [`duplicates confirm ${one!.id}`, `duplicates reject ${other!.id}`, 'duplicates rejected', `duplicates reopen ${other!.id}`, `duplicates reject ${other!.id}`, `study merge --study ${worked} --into ${unworked}`, `study split --study ${worked}`, `study remove --study ${worked} --reason Retracted`, `study restore --study ${worked}`]) ctl(line);
+  for (const line of [`duplicates confirm ${one!.id}`, `duplicates reject ${other!.id}`, 'duplicates rejected', 'duplicates doubtful', `duplicates approve ${twin}`, `duplicates reopen ${other!.id}`, `duplicates reject ${other!.id}`, `study merge --study ${worked} --into ${unworked}`, `study split --study ${worked}`, `study remove --study ${worked} --reason Retracted`, `study restore --study ${worked}`]) ctl(line);
   assert.match(ctl(`study events --study ${worked}`), /restored.*removed +Retracted.*split.*merged/s);
   assert.equal((await read(review, 'study-events')).items.filter((event: Schemas['StudyEventView']) => event.automatic).length, 4);
   await verified(review);
@@ -238,4 +238,32 @@ test('a merge, a split and a search survive SIGKILL at each step', async () => {
   await crash(`studies/${b}/split`, {}, ['derived:2', 'commit-known:2']);
   assert.deepEqual([await exported(review), (await read(review, 'study-events')).items.length], [['Study 1: 1'], 4]);
   assert.deepEqual((await crash('duplicates/find', {}, ['commit-known:2', 'commit-known:4'])).duplicates, { merged: 20, queued: 0 });
+});
+
+test('the queue is counted across pages, and linked reports leave it', async () => {
+  const review = await Review.create(daemon);
+  await review.addStudies(Array.from({ length: 105 }, (_, n) => [paper(n), { ...paper(n), year: 2019 }]).flat());
+  assert.deepEqual(await find(review), { merged: 0, queued: 105 });
+  for (const [action, queued] of [['link', 104], ['unlink', 105]] as const) {
+    await body(review.admin.post(`${review.path}/studies/${review.studies[0]}/${action}`, { mainReportId: review.studies[1] }));
+    assert.deepEqual(await read(review, 'duplicates/count'), { queued });
+  }
+});
+
+test('an automatic merge is listed once its records no longer meet the rules, until it is approved', async () => {
+  const review = await Review.create(daemon), { admin, path } = review;
+  await review.addStudies(Array.from({ length: 105 }, (_, n) => [{ ...paper(n), volume: '3' }, paper(n)]).flat());
+  await find(review);
+  await merge(review, review.studies[2]!, review.studies[4]!);
+  assert.equal((await read(review, 'doubtful-merges')).total, 0);
+  const corrected = review.studies.filter((_, at) => at % 2 === 0);
+  await body(admin.finish(`${path}/bulk-updates`, fileOf(`studyId,year\n${corrected.slice(2).map(study => `${study},2001\n`).join('')}`)));
+  const { items, total } = await read(review, 'doubtful-merges');
+  assert.deepEqual([total, items.length, items[0].kept.year, items[0].hidden.year], [103, 20, 2001, 2015]);
+  await admin.refused('NotFound', 'POST', `${path}/doubtful-merges/approval`, { body: { mergeId: review.project } });
+  for (const { id } of [items[0], items[0]]) await body(admin.post(`${path}/doubtful-merges/approval`, { mergeId: id }));
+  await split(review, items[1].aliasId);
+  assert.equal((await read(review, 'doubtful-merges')).total, 101);
+  assert.equal((await read(review, 'checks')).findings.filter(({ kind }: { kind: string }) => kind === 'doubtfulMerge').length, 101);
+  await verified(review);
 });

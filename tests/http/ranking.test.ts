@@ -10,7 +10,7 @@ import { archive } from './support/archive.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow, importCsv } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
-import { merge, split } from './support/merging.js';
+import { find, merge, paper, split } from './support/merging.js';
 import { expireDaemons } from './support/mongodb.js';
 import { closeScreening, ranked, screenNext } from './support/ranking.js';
 import { Review } from './support/review.js';
@@ -311,5 +311,25 @@ test('another daemon takes over from one that died', { skip: process.env['EVIDEN
   await one.kill();
   await screen(ada, 2);
   assert.equal((await ranked(screening)).labels, 5);
+  await verified(review);
+});
+
+test('a record that was set aside is screened when citation searching finds it through a merge', async () => {
+  const review = await Review.create(daemon, 'Trials'), ada = await review.member('reviewer');
+  await review.addStudies([0, 1, 2, 3, 4].map(i => ({ ...paper(i), doi: `10.1000/${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });
+  await body(screening.decide(ada, review.studies[0]!, 'include'));
+  await merge(review, review.studies[4]!, review.studies[3]!);
+  await ranked(screening);
+  await closeScreening(screening, { baseVersion: 1, force: true });
+  const copyOf = (i: number) => `title,authors,year,journal\n"${Object.values(paper(i)).join('","')}"\n`;
+  await importCsv(review, copyOf(1), '?sourceType=citationSearch');
+  await importCsv(review, copyOf(2), '');
+  assert.deepEqual(await find(review), { merged: 2, queued: 0 });
+  await expectFlow(review, { excluded_automatic: 2, dbr_awaiting_screening: 1 });
+  assert.equal(await screenNext(screening, ada, () => true), review.studies[1]);
+  await importCsv(review, 'title,doi\n,10.1000/4\n,10.1000/4\n', '?sourceType=citationSearch');
+  assert.equal(await screenNext(screening, ada, () => true), review.studies[3]);
+  await expectFlow(review, { excluded_automatic: 1 });
   await verified(review);
 });

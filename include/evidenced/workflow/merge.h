@@ -44,12 +44,15 @@ const struct evd_session_draft *evd_own_draft_read(struct evd_call *call);
 /* The two studies of a pair after any merges. */
 struct evd_pair_studies {
     const struct evd_study *primary, *duplicate; /* the better one to keep, and the other */
-    bool is_open;                                /* false: they are one study by now, or either was removed */
+    bool is_open;                                /* false: they are merged or linked by now, or either was removed */
 };
 
 /** One for each pair. Always fetches. */
 struct evd_pair_studies *evd_pair_studies_read(struct evd_call *call, const struct evd_duplicate_pair *const *pairs,
                                                size_t count);
+
+/** Do the rules merge these two, given their aliases? Fetches those. */
+bool evd_studies_are_certain_duplicates(struct evd_call *call, const struct evd_study *a, const struct evd_study *b);
 
 /** Was this gold of the study reconciled from a session of an alias that had been split off by the stamp? */
 bool evd_gold_is_split_at(struct evd_call *call, const struct evd_study *study, evd_uuid snapshot, evd_stamp stamp);

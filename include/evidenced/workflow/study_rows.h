@@ -19,8 +19,9 @@ struct evd_incoming_row {
         const struct evd_study_fingerprint *record;
         const struct evd_study *study;
     } fingerprint, variant, former[EVD_FORMER_FINGERPRINTS];
-    const struct evd_study *stored;        /* the matched study */
-    const struct evd_study_update *recall; /* returns it to screening; NULL unless it is set aside */
+    const struct evd_study *stored;                /* the matched study */
+    const struct evd_study_update *recall;         /* returns it to screening; NULL unless it is set aside */
+    const struct evd_study_update *primary_recall; /* likewise for the study that it is merged into */
 };
 
 struct evd_study_rows {

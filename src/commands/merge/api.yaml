@@ -75,6 +75,22 @@ operations:
     description: Puts the pair back in the queue. No search merges it automatically.
     request: {reason: Rejected by mistake.}
     response: *changed
+  CountDuplicates:
+    tag: Duplicates
+    summary: Count the duplicate queue
+    description: The number of pairs on all pages of the queue.
+    response: {queued: 12}
+  ListDoubtfulMerges:
+    tag: Duplicates
+    summary: List the automatic merges to check
+    description: Records that a search merged, or an import matched by DOI, and that today's rules would keep apart. Lists the first 20; split or approve them to see more.
+    response: {items: [{id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, studyId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011, aliasId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90012, kept: {title: Acupuncture after stroke, authors: Wang XM}, hidden: {title: Acupuncture after stroke, authors: Wang DW}}], total: 1}
+  ApproveMerge:
+    tag: Duplicates
+    summary: Approve a doubtful merge
+    description: Takes it off the list and out of the checks. The study can still be split.
+    request: {mergeId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910}
+    response: *changed
 
 parameters:
   pair: The id of a pair in the duplicate queue.
@@ -146,3 +162,19 @@ types:
       differ: The fields that differ. One that a record lacks is in neither list.
   duplicate_page:
     description: A page of the duplicate queue.
+  duplicate_queue_size:
+    description: The size of the duplicate queue.
+    members: {queued: Pairs that await a decision.}
+  doubtful_merge_view:
+    description: An automatic merge that today's rules would not make.
+    members:
+      id: The merge.
+      aliasId: The study to split off. Absent when an import matched the record.
+      kept: The record that stayed.
+      hidden: The record that was merged into it.
+  doubtful_merge_list:
+    description: The automatic merges to check.
+    members: {items: The first 20., total: The number of all.}
+  merge_approval_request:
+    description: The approval of a doubtful merge.
+    members: {mergeId: Its id in the list.}

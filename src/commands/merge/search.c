@@ -76,25 +76,11 @@ static bool was_reopened(struct evd_pairs pairs) {
     return false;
 }
 
-static const struct evd_reference_features *read_group(struct evd_call *call, const struct evd_study *study) {
-    const struct evd_study *members[EVD_LIMIT_STUDY_ALIASES + 1] = {study};
-    struct evd_reference_features *group =
-        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_reference_features, study->aliases.count + 1);
-    for (size_t i = 0; i < study->aliases.count; i++)
-        EVD_WANT(call, STUDY, study->aliases.items[i], &members[i + 1]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i <= study->aliases.count; i++)
-        if (members[i] != NULL) group[i] = evd_reference_features_of(members[i], evd_call_arena(call));
-    return group;
-}
-
 /* NULL when a person must decide. The records are compared again because they may have been corrected. */
 static const struct evd_transition *try_merge(struct evd_call *call, const struct evd_workflow *workflow,
                                               struct evd_pair_studies pair, struct evd_identities *identities) {
     if (evd_study_has_work(pair.primary) || evd_study_has_work(pair.duplicate)) return NULL;
-    if (!evd_duplicate_groups_match(read_group(call, pair.primary), pair.primary->aliases.count + 1,
-                                    read_group(call, pair.duplicate), pair.duplicate->aliases.count + 1))
-        return NULL;
+    if (!evd_studies_are_certain_duplicates(call, pair.primary, pair.duplicate)) return NULL;
     const struct evd_transition_order order = {.kind = evd_name_of(EVD_STUDY_MERGED),
                                                .study = pair.duplicate->base.id,
                                                .primary = pair.primary->base.id,

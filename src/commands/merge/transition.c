@@ -2,7 +2,9 @@
 
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/screening/set_aside.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
@@ -12,7 +14,7 @@
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_rows.h"
 
-enum { USUAL_SESSIONS = 16, MAX_SESSIONS = 4000 };
+enum { USUAL_CITATIONS = 16, USUAL_SESSIONS = 16, MAX_SESSIONS = 4000 };
 enum { MAX_RESOLUTIONS = 2 * EVD_LIMIT_SUMMARY_MEMBERS }; /* what a study event holds */
 
 #define REFUSED(detail) evd_refused(EVD_REASON_ADMISSION, EVD_TEXT(detail))
@@ -260,6 +262,30 @@ static void move_identities(const struct evd_transition *transition, struct evd_
         evd_identities_move(identities, primary->before, primary->study);
 }
 
+static bool was_found_by_other_methods(struct evd_call *call, evd_uuid study) {
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_citations_of_study, .equal = &id, .equal_count = 1, .limit = USUAL_CITATIONS};
+    const struct evd_citation *const *citations;
+    for (size_t i = 0, count = evd_reader_scan_all(call, scan, &citations); i < count; i++) {
+        const struct evd_import_source *source;
+        EVD_WANT(call, IMPORT_SOURCE, citations[i]->import, &source);
+        evd_reader_fetch(call);
+        if (evd_flow_is_other_method(source)) return true;
+    }
+    return false;
+}
+
+/* A merge has the effect that a match at import would have had. */
+static void recall_primary(struct evd_call *call, const struct evd_study_update *update) {
+    struct evd_study *primary = update->study;
+    if (!evd_study_is_set_aside(update->workflow, primary, evd_call_arena(call))) return;
+    bool is_found = was_found_by_other_methods(call, primary->base.id);
+    for (size_t i = 0; i < primary->aliases.count && !is_found; i++)
+        is_found = was_found_by_other_methods(call, primary->aliases.items[i]);
+    if (is_found) evd_study_return_to_screening(update->workflow, primary, evd_call_arena(call));
+}
+
 static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *transition,
                                   struct evd_identities *identities) {
     struct evd_merge *merge = &transition->merge;
@@ -279,6 +305,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *
     if (transition->order.kind.value == EVD_STUDY_MERGED) outcome = evd_merge_apply(merge);
     if (outcome.code != EVD_OK) return outcome;
     fill_primary(call, transition, identities);
+    if (transition->order.kind.value == EVD_STUDY_MERGED) recall_primary(call, &transition->updates[1]);
     outcome = refuse_completed(call, &transition->updates[1]);
     if (outcome.code == EVD_OK && changes_identities(transition)) move_identities(transition, identities);
     return outcome;

@@ -85,12 +85,7 @@ static struct evd_outcome queue_parse(struct evd_call *call) {
     return evd_list_check(call, &queue_list);
 }
 
-static void read_pairs(struct evd_call *call, enum evd_pair_state state) {
-    struct queue *queue = EVD_CALL_STATE(call, queue);
-    queue->state =
-        (struct evd_value){.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_pair_state, evd_name_of(state))};
-    evd_reader_fetch(call);
-    evd_list_read(call, &queue_list, &queue->state, 0, &queue->page);
+static void read_studies(struct evd_call *call, struct queue *queue) {
     queue->studies =
         evd_pair_studies_read(call, (const struct evd_duplicate_pair *const *)queue->page.records, queue->page.count);
     for (size_t i = 0; i < queue->page.count; i++) {
@@ -99,6 +94,20 @@ static void read_pairs(struct evd_call *call, enum evd_pair_state state) {
             EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(pair->primary->base.id, pair->duplicate->base.id),
                      &queue->direct[i]);
     }
+}
+
+static bool is_listed(const struct queue *queue, size_t at) {
+    return queue->studies[at].is_open &&
+           (queue->direct[at] == NULL || evd_uuid_equal(queue->direct[at]->base.id, queue->page.records[at]->id));
+}
+
+static void read_pairs(struct evd_call *call, enum evd_pair_state state) {
+    struct queue *queue = EVD_CALL_STATE(call, queue);
+    queue->state =
+        (struct evd_value){.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_pair_state, evd_name_of(state))};
+    evd_reader_fetch(call);
+    evd_list_read(call, &queue_list, &queue->state, 0, &queue->page);
+    read_studies(call, queue);
 }
 
 static void queue_read(struct evd_call *call) {
@@ -136,8 +145,7 @@ static void queue_derive(struct evd_call *call) {
     size_t count = 0;
     for (size_t i = 0; i < queue->page.count; i++) {
         evd_uuid id = queue->page.records[i]->id;
-        if (queue->studies[i].is_open && (queue->direct[i] == NULL || evd_uuid_equal(queue->direct[i]->base.id, id)))
-            items[count++] = show_pair(id, queue->studies[i], evd_call_arena(call));
+        if (is_listed(queue, i)) items[count++] = show_pair(id, queue->studies[i], evd_call_arena(call));
     }
     evd_view_page(call, queue_list.answer, items, count, evd_list_next(call, &queue_list, &queue->page));
 }
@@ -158,4 +166,42 @@ const struct evd_command evd_command_list_rejected_duplicates = {
     .parse = queue_parse,
     .read = rejected_read,
     .derive = queue_derive,
+};
+
+static void count_read(struct evd_call *call) {
+    struct evd_duplicate_queue_size *size = EVD_CALL_STATE(call, evd_duplicate_queue_size);
+    const struct evd_value queued = {.kind = EVD_VALUE_TEXT,
+                                     .text = evd_name_text(&evd_names_pair_state, evd_name_of(EVD_PAIR_QUEUED))};
+    struct evd_value after = {.kind = EVD_VALUE_UUID};
+    struct evd_scan scan = {
+        .index = EVD_INDEX_duplicate_pairs, .equal = &queued, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    evd_reader_fetch(call);
+    if (!evd_authority_has(call->membership, call->command->needs)) return;
+    for (bool has_more = true; has_more; scan.after = &after) {
+        if (scan.after != NULL) evd_reader_begin_long(call);
+        struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        struct queue *queue = EVD_NEW(evd_call_arena(call), struct queue);
+        evd_reader_scan(call, &scan, &queue->page.records, &queue->page.count);
+        read_studies(call, queue);
+        evd_reader_fetch(call);
+        for (size_t i = 0; i < queue->page.count; i++) {
+            const struct evd_duplicate_pair *pair = (const struct evd_duplicate_pair *)queue->page.records[i];
+            size->queued += is_listed(queue, i);
+            after.uuid = pair->first;
+            scan.after_id = pair->base.id;
+        }
+        has_more = queue->page.count == scan.limit;
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
+static void count_derive(struct evd_call *call) {
+    evd_call_receipt(call, &evd_type_duplicate_queue_size, call->state);
+}
+
+const struct evd_command evd_command_count_duplicates = {
+    EVD_VIEW("CountDuplicates", "/v1/projects/{project}/duplicates/count", EVD_CAN_ADMINISTER),
+    .answer = &evd_type_duplicate_queue_size,
+    .read = count_read,
+    .derive = count_derive,
 };

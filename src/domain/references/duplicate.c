@@ -1,9 +1,12 @@
 #include "evidenced/domain/references/duplicate.h"
 
+#include "evidenced/base/bits.h"
+#include "evidenced/domain/references/author_list.h"
 #include "evidenced/domain/references/reference_location.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/records/keys.h"
 
+/* What two records can agree or differ in. The fields come first; docs/api/duplicates.md has the same terms. */
 enum {
     TITLE = 0x1,
     AUTHORS = 0x2,
@@ -14,75 +17,94 @@ enum {
     PAGES = 0x40,
     DOI = 0x80,
     PMID = 0x100,
-    ABSTRACT = 0x200
+    ABSTRACT = 0x200,
+    FIELDS = 0x3FF,
+    CLOSE_TITLE = 0x400,    /* the same but for a heading, a subtitle or a misprint */
+    SIMILAR_TITLE = 0x800,  /* close, or nearly all of the wording */
+    RELATED_TITLE = 0x1000, /* similar, or half of the wording */
+    LONG_TITLE = 0x2000,
+    OWN_TITLE = 0x4000, /* no heading, such as "Editorial" */
+    ANY_AUTHOR = 0x8000,
+    IDENTIFIER = 0x10000, /* the DOI or the PMID */
+    SOURCE = 0x20000,     /* two of journal, volume and year */
+    ARTICLE = 0x40000,    /* pages that hold one article */
+    PERIOD = 0x80000,     /* at most a year apart */
+    KIND = 0x100000,      /* paper, erratum, reply or numbered part */
+    FORMAT = 0x200000,    /* conference abstract or paper */
+    LOCATION = VOLUME | ISSUE | PAGES,
+    CONFLICTS = DOI | PMID | AUTHORS | LOCATION | PERIOD | KIND /* a difference here rules out a merge */
+};
+
+struct rule {
+    unsigned agree, never_differ;
+};
+
+static const struct rule merge_rules[] = {
+    {.agree = TITLE | IDENTIFIER},
+    {.agree = TITLE | AUTHORS | SOURCE | PAGES},
+    {.agree = TITLE | LONG_TITLE | SOURCE | PAGES},
+    {.agree = TITLE | LONG_TITLE | AUTHORS | SOURCE, .never_differ = FORMAT},
+    {.agree = TITLE | OWN_TITLE | AUTHORS | SOURCE | ISSUE},
+    {.agree = CLOSE_TITLE | AUTHORS | SOURCE | ARTICLE},
+};
+
+static const struct rule queue_rules[] = {
+    {.agree = PMID},
+    {.agree = DOI | SIMILAR_TITLE},
+    {.agree = DOI | ANY_AUTHOR, .never_differ = PAGES},
+    {.agree = TITLE | OWN_TITLE | AUTHORS},
+    {.agree = TITLE, .never_differ = DOI | PMID | LOCATION | PERIOD | ANY_AUTHOR},
+    {.agree = SIMILAR_TITLE | LONG_TITLE, .never_differ = ANY_AUTHOR | PERIOD},
+    {.agree = SIMILAR_TITLE | LONG_TITLE | SOURCE},
+    {.agree = SIMILAR_TITLE | PAGES, .never_differ = VOLUME | ISSUE | PERIOD},
+    {.agree = RELATED_TITLE | AUTHORS, .never_differ = DOI | PMID | LOCATION | YEAR | JOURNAL},
+    {.agree = OWN_TITLE | ANY_AUTHOR | SOURCE | PAGES, .never_differ = DOI | PMID},
 };
 
 enum {
-    DISTINCTIVE_BYTES = 30, /* shorter titles, such as "Editorial", recur */
+    LONG_TITLE_BYTES = 30, /* shorter titles recur */
     CONTAINED_BYTES = 15,
-    SPELLING_BYTES = 4, /* the most that spelling and articles change a title's length */
-    ARTICLE_PAGES = 3,  /* shorter items, such as letters and abstracts, share their pages */
-    LONG_PAGES = 5,
-    SECTION_PAGES = 12, /* a longer range in a supplement may be a whole session of abstracts */
+    ARTICLE_PAGES = 3, /* shorter items, such as letters and abstracts, share their pages */
+    SUPPLEMENT_PAPER_PAGES = 5,
+    SESSION_PAGES = 12, /* a longer range in a supplement may be a whole session of abstracts */
     RELATED_PERCENT = 50,
-    SIMILAR_PERCENT = 65,
-    NEAR_PERCENT = 88
+    SIMILAR_PERCENT = 85
 };
-
-enum title_match { UNRELATED, ABSENT, RELATED, EXTENDED, SAME };
-enum journal_match { OTHER_JOURNAL, SHORTENED_JOURNAL, SAME_JOURNAL };
 
 struct pair {
     const struct evd_reference_features *a, *b;
-    struct evd_duplicate_evidence evidence;
-    enum title_match title;
-    enum journal_match journal;
-    bool is_distinctive;
-    bool has_other_letter; /* a misprint, or nitrate and nitrite */
+    unsigned agree, differ; /* what a record lacks is in neither */
+    int title_similarity;
 };
 
-/* Fields. */
+static void note(struct pair *pair, unsigned fact, bool is_known, bool is_equal) {
+    if (is_known) *(is_equal ? &pair->agree : &pair->differ) |= fact;
+}
 
 static int dice_percent(const struct evd_sketch *a, const struct evd_sketch *b) {
     return a->count == 0 || b->count == 0 ? 0 : 200 * evd_sketch_common(a, b) / (a->count + b->count);
 }
 
-static enum title_match compare_titles(const struct pair *pair) {
-    char first[EVD_LIMIT_NAME_BYTES], second[EVD_LIMIT_NAME_BYTES];
-    const struct evd_text a = evd_key_letters(pair->a->title, first), b = evd_key_letters(pair->b->title, second);
-    const struct evd_text longer = a.size_bytes > b.size_bytes ? a : b, shorter = a.size_bytes > b.size_bytes ? b : a;
-    if (shorter.size_bytes == 0) return ABSENT;
-    if (evd_title_signs_conflict(pair->a->signs, pair->b->signs))
-        return pair->evidence.title_similarity >= RELATED_PERCENT ? RELATED : UNRELATED;
-    if (evd_text_equal(a, b)) return SAME;
-    bool is_similar = evd_title_compare(pair->a->title, pair->b->title) >= EVD_TITLE_SIMILAR;
-    if (is_similar && longer.size_bytes - shorter.size_bytes <= SPELLING_BYTES &&
-        pair->a->numerals == pair->b->numerals)
-        return SAME;
-    if (is_similar || (shorter.size_bytes >= CONTAINED_BYTES &&
-                       memmem(longer.bytes, longer.size_bytes, shorter.bytes, shorter.size_bytes) != NULL))
-        return EXTENDED;
-    return pair->evidence.title_similarity >= RELATED_PERCENT ? RELATED : UNRELATED;
+static bool contains_title(struct evd_text whole, struct evd_text part) {
+    return part.size_bytes >= CONTAINED_BYTES && 2 * part.size_bytes >= whole.size_bytes &&
+           memmem(whole.bytes, whole.size_bytes, part.bytes, part.size_bytes) != NULL;
 }
 
-/* How many of a's first `a_count` names are among b's first `b_count`. */
-static size_t common_names(const struct evd_reference_features *a, size_t a_count,
-                           const struct evd_reference_features *b, size_t b_count) {
-    size_t common = 0;
-    for (size_t i = 0; i < a_count; i++) {
-        bool found = false;
-        for (size_t at = 0; at < b_count; at++)
-            found |= a->names[i] == b->names[at];
-        common += found;
-    }
-    return common;
-}
-
-/* The same first author, or mostly the same names: databases split compound surnames differently. */
-static bool authors_agree(const struct evd_reference_features *a, const struct evd_reference_features *b) {
-    size_t common = common_names(a, a->name_count, b, b->name_count);
-    return common_names(a, a->first_author_names, b, b->first_author_names) > 0 ||
-           (common >= 2 && common * 3 >= a->name_count * 2);
+static void compare_titles(struct pair *pair) {
+    const struct evd_reference_features *a = pair->a, *b = pair->b;
+    bool is_known = a->title.size_bytes > 0 && b->title.size_bytes > 0, is_own = !a->is_heading && !b->is_heading;
+    pair->title_similarity = dice_percent(&a->title_sketch, &b->title_sketch);
+    bool is_same = evd_title_is_same(a->title, b->title) && evd_text_equal(a->signs, b->signs);
+    bool is_close = is_same || evd_title_compare(a->title, b->title) >= EVD_TITLE_SIMILAR ||
+                    contains_title(a->title, b->title) || contains_title(b->title, a->title);
+    bool is_similar = is_close || pair->title_similarity >= SIMILAR_PERCENT;
+    note(pair, TITLE, is_known, is_same);
+    note(pair, CLOSE_TITLE, is_known, is_close && !evd_title_signs_conflict(a->signs, b->signs));
+    note(pair, SIMILAR_TITLE, is_known, is_similar);
+    note(pair, RELATED_TITLE, is_known, is_similar || pair->title_similarity >= RELATED_PERCENT);
+    note(pair, OWN_TITLE, true, is_own);
+    note(pair, LONG_TITLE, is_own, a->title.size_bytes >= LONG_TITLE_BYTES && b->title.size_bytes >= LONG_TITLE_BYTES);
+    note(pair, KIND, true, a->notices == b->notices && a->part == b->part);
 }
 
 /* "natl" abbreviates "national". */
@@ -100,67 +122,14 @@ static bool is_acronym(struct evd_text acronym, struct evd_text name) {
     return letters.size_bytes >= 3;
 }
 
-static enum journal_match compare_journals(struct evd_text a, struct evd_text b) {
-    if (is_acronym(a, b) || is_acronym(b, a)) return SHORTENED_JOURNAL;
+/* A shortened name may be another journal's, as in Lancet and Lancet Oncology, so it needs the same volume. */
+static bool journals_agree(struct evd_text a, struct evd_text b, bool has_same_volume) {
+    if (has_same_volume && (is_acronym(a, b) || is_acronym(b, a))) return true;
     while (a.size_bytes > 0 && b.size_bytes > 0) {
         const struct evd_text left = evd_key_take_word(&a), right = evd_key_take_word(&b);
-        if (!abbreviates(left, right) && !abbreviates(right, left)) return OTHER_JOURNAL;
+        if (!abbreviates(left, right) && !abbreviates(right, left)) return false;
     }
-    return a.size_bytes == b.size_bytes ? SAME_JOURNAL : SHORTENED_JOURNAL;
-}
-
-/* Two articles that end on the same page have a misprint in the first. */
-static bool pages_agree(const struct evd_reference_features *a, const struct evd_reference_features *b) {
-    return a->first_page == b->first_page ||
-           (a->last_page == b->last_page && evd_page_count(a) >= ARTICLE_PAGES && evd_page_count(b) >= ARTICLE_PAGES);
-}
-
-static void note(struct pair *pair, unsigned field, bool is_known, bool is_equal) {
-    if (is_known) *(is_equal ? &pair->evidence.agree : &pair->evidence.differ) |= field;
-}
-
-static void compare_fields(struct pair *pair) {
-    const struct evd_reference_features *a = pair->a, *b = pair->b;
-    pair->evidence.title_similarity = dice_percent(&a->title_sketch, &b->title_sketch);
-    pair->title = compare_titles(pair);
-    pair->journal = compare_journals(a->journal, b->journal);
-    pair->is_distinctive = a->title.size_bytes >= DISTINCTIVE_BYTES && b->title.size_bytes >= DISTINCTIVE_BYTES &&
-                           !a->is_heading && !b->is_heading;
-    pair->has_other_letter = pair->title == SAME && evd_title_has_other_letter(a->title, b->title);
-    note(pair, TITLE, pair->title != ABSENT, pair->title == SAME);
-    note(pair, AUTHORS, a->name_count && b->name_count, authors_agree(a, b) || authors_agree(b, a));
-    note(pair, YEAR, a->year && b->year, a->year == b->year);
-    note(pair, JOURNAL, a->journal.size_bytes && b->journal.size_bytes, pair->journal != OTHER_JOURNAL);
-    note(pair, VOLUME, a->volume && b->volume, a->volume == b->volume);
-    note(pair, ISSUE, a->issue && b->issue, a->issue == b->issue);
-    note(pair, PAGES, a->first_page && b->first_page, pages_agree(a, b));
-    note(pair, DOI, a->doi && b->doi, a->doi == b->doi);
-    note(pair, PMID, a->pmid && b->pmid, a->pmid == b->pmid);
-    note(pair, ABSTRACT, a->abstract_sketch.count && b->abstract_sketch.count,
-         dice_percent(&a->abstract_sketch, &b->abstract_sketch) >= NEAR_PERCENT);
-}
-
-/* Rules. */
-
-static bool all_agree(const struct pair *pair, unsigned fields) {
-    return (pair->evidence.agree & fields) == fields;
-}
-
-static bool any_agrees(const struct pair *pair, unsigned fields) {
-    return (pair->evidence.agree & fields) != 0;
-}
-
-static bool any_differs(const struct pair *pair, unsigned fields) {
-    return (pair->evidence.differ & fields) != 0;
-}
-
-static bool years_are_apart(const struct pair *pair) {
-    return any_differs(pair, YEAR) && abs(pair->a->year - pair->b->year) > 1;
-}
-
-/* The length of the page range that both records give; 0 when they end differently. */
-static int32_t shared_pages(const struct pair *pair) {
-    return all_agree(pair, PAGES) && pair->a->last_page == pair->b->last_page ? evd_page_count(pair->a) : 0;
+    return has_same_volume || a.size_bytes == b.size_bytes;
 }
 
 /* Not every database marks conference abstracts, but they take one page. */
@@ -170,164 +139,75 @@ static bool may_be_abstract(const struct evd_reference_features *record) {
 
 /* Supplements carry full papers too. */
 static bool is_marked_abstract(const struct evd_reference_features *record) {
-    return record->is_supplement && evd_page_count(record) < LONG_PAGES;
+    return record->is_supplement && evd_page_count(record) < SUPPLEMENT_PAPER_PAGES;
 }
 
-/* Does the first page that they share belong to one article? One of them may give no last page. */
-static bool is_article(const struct pair *pair) {
+/* Online journals number every article from page 1. */
+static bool spans_article(const struct evd_reference_features *record) {
+    return record->first_page > 1 && evd_page_count(record) >= ARTICLE_PAGES && !is_marked_abstract(record) &&
+           (!record->is_supplement || evd_page_count(record) <= SESSION_PAGES);
+}
+
+/* Two articles that end on the same page have a misprint in the first. */
+static bool pages_agree(const struct evd_reference_features *a, const struct evd_reference_features *b) {
+    return a->first_page == b->first_page || (a->last_page == b->last_page && spans_article(a) && spans_article(b));
+}
+
+/* Do the pages that they share belong to one article? One of them may give no last page. */
+static bool is_article(const struct evd_reference_features *a, const struct evd_reference_features *b) {
+    if (a->last_page != b->last_page && (may_be_abstract(a) || may_be_abstract(b))) return false;
+    return spans_article(a) || spans_article(b);
+}
+
+static void compare_sources(struct pair *pair) {
     const struct evd_reference_features *a = pair->a, *b = pair->b;
-    if (shared_pages(pair) >= ARTICLE_PAGES) return true;
-    return all_agree(pair, PAGES) && !may_be_abstract(a) && !may_be_abstract(b) &&
-           (evd_page_count(a) > ARTICLE_PAGES || evd_page_count(b) > ARTICLE_PAGES);
+    note(pair, YEAR, a->year && b->year, a->year == b->year);
+    note(pair, PERIOD, a->year && b->year, abs(a->year - b->year) <= 1);
+    note(pair, VOLUME, a->volume && b->volume, a->volume == b->volume);
+    note(pair, JOURNAL, a->journal.size_bytes && b->journal.size_bytes,
+         journals_agree(a->journal, b->journal, pair->agree & VOLUME));
+    note(pair, ISSUE, a->issue && b->issue, a->issue == b->issue);
+    note(pair, PAGES, a->first_page && b->first_page, pages_agree(a, b));
+    /* A volume that is the year says nothing more. */
+    note(pair, SOURCE, true,
+         evd_bits_count(pair->agree &
+                        (JOURNAL | YEAR | (a->volume == a->year && b->volume == b->year ? 0U : VOLUME))) >= 2);
+    note(pair, ARTICLE, pair->agree & PAGES, is_article(a, b));
+    note(pair, FORMAT, !(pair->agree & ISSUE) && (is_marked_abstract(a) || is_marked_abstract(b)),
+         may_be_abstract(a) && may_be_abstract(b));
 }
 
-/* A journal's name may be translated. It is then enough that everything else agrees. */
-static bool is_same_location(const struct pair *pair) {
-    if (!all_agree(pair, PAGES)) return false;
-    if (any_differs(pair, JOURNAL))
-        return all_agree(pair, VOLUME | YEAR) &&
-               (!any_differs(pair, ISSUE) || (pair->title == SAME && is_article(pair) && pair->a->first_page >= 10));
-    /* Page numbers may start again in each issue. */
-    if (any_differs(pair, ISSUE) &&
-        (pair->a->is_heading || pair->b->is_heading || !all_agree(pair, AUTHORS | VOLUME) || pair->a->first_page < 10 ||
-         pair->a->volume == pair->a->year ||
-         (shared_pages(pair) < LONG_PAGES && (!pair->is_distinctive || pair->title != SAME))))
-        return false;
-    return all_agree(pair, VOLUME) || (all_agree(pair, YEAR) && (all_agree(pair, JOURNAL) || shared_pages(pair) > 1));
-}
-
-/* The less the titles and authors agree, the longer the shared page range must be. */
-static bool is_certain_at_location(const struct pair *pair) {
+static void compare_fields(struct pair *pair) {
     const struct evd_reference_features *a = pair->a, *b = pair->b;
-    bool is_supplement = a->is_supplement || b->is_supplement;
-    if (!all_agree(pair, AUTHORS))
-        return pair->title == SAME &&
-               (any_differs(pair, AUTHORS) ? pair->is_distinctive && shared_pages(pair) >= LONG_PAGES
-                                           : pair->is_distinctive || all_agree(pair, JOURNAL | VOLUME | ISSUE) ||
-                                                 shared_pages(pair) >= LONG_PAGES);
-    if (pair->title == SAME) return true;
-    if (pair->title == EXTENDED)
-        return is_article(pair) || a->notices != 0 ||
-               (!is_supplement && evd_page_count(a) > 1 && evd_page_count(b) > 1);
-    /* Online journals number every article from page 1. */
-    if (!is_article(pair) || a->first_page != b->first_page || a->first_page == 1 || !all_agree(pair, VOLUME) ||
-        (is_supplement && (evd_page_count(a) < LONG_PAGES || evd_page_count(a) > SECTION_PAGES)))
-        return false;
-    if (pair->title == RELATED && a->numerals == b->numerals) return true;
-    /* A translation, or a title whose symbols were lost. */
-    if (pair->title == ABSENT || is_supplement || shared_pages(pair) < LONG_PAGES || !all_agree(pair, JOURNAL | YEAR))
-        return false;
-    return all_agree(pair, ABSTRACT) || (!any_differs(pair, ABSTRACT) &&
-                                         (pair->evidence.title_similarity >= NEAR_PERCENT || all_agree(pair, ISSUE)));
+    enum evd_author_match authors = evd_author_lists_compare(a->authors, b->authors);
+    compare_titles(pair);
+    compare_sources(pair);
+    note(pair, AUTHORS, authors != EVD_AUTHORS_UNKNOWN, authors == EVD_AUTHORS_SAME);
+    note(pair, ANY_AUTHOR, authors != EVD_AUTHORS_UNKNOWN, authors != EVD_AUTHORS_DIFFERENT);
+    note(pair, DOI, a->doi && b->doi, a->doi == b->doi);
+    note(pair, PMID, a->pmid && b->pmid, a->pmid == b->pmid);
+    note(pair, IDENTIFIER, true, pair->agree & (DOI | PMID));
+    note(pair, ABSTRACT, a->abstract_sketch.count && b->abstract_sketch.count,
+         dice_percent(&a->abstract_sketch, &b->abstract_sketch) >= SIMILAR_PERCENT);
 }
 
-/* For example a record that was indexed ahead of print. */
-static bool is_certain_without_pages(const struct pair *pair) {
-    const struct evd_reference_features *a = pair->a, *b = pair->b;
-    if (pair->title != SAME || any_differs(pair, AUTHORS | ISSUE)) return false;
-    /* Letters and book reviews recur within an issue. */
-    if (all_agree(pair, AUTHORS | JOURNAL | VOLUME | ISSUE))
-        return pair->is_distinctive ||
-               (memmem(a->title.bytes, a->title.size_bytes, "review", strlen("review")) == NULL &&
-                memmem(a->title.bytes, a->title.size_bytes, "letter", strlen("letter")) == NULL && a->notices == 0);
-    if (!pair->is_distinctive) return false;
-    if ((is_marked_abstract(a) && !may_be_abstract(b)) || (is_marked_abstract(b) && !may_be_abstract(a))) return false;
-    /* One database may translate the journal's name, or name the conference in its place. */
-    if (all_agree(pair, AUTHORS | VOLUME | YEAR) && (a->volume != a->year || (a->is_supplement && b->is_supplement)))
-        return true;
-    if (all_agree(pair, JOURNAL | VOLUME | ISSUE | YEAR) || all_agree(pair, AUTHORS | JOURNAL | VOLUME)) return true;
-    if (pair->journal != SAME_JOURNAL) return false;
-    if (any_differs(pair, YEAR)) {
-        const struct evd_reference_features *online = a->year < b->year ? a : b, *printed = a->year < b->year ? b : a;
-        return all_agree(pair, AUTHORS | JOURNAL) && online->volume == 0 && online->issue == 0 &&
-               online->first_page == 0 && printed->volume != 0 && evd_page_count(printed) >= ARTICLE_PAGES &&
-               !a->is_supplement && !b->is_supplement;
-    }
-    return all_agree(pair, AUTHORS | JOURNAL | YEAR) || all_agree(pair, ABSTRACT | AUTHORS) ||
-           all_agree(pair, ABSTRACT | JOURNAL | YEAR);
+static bool meets_any(const struct pair *pair, const struct rule *rules, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if ((pair->agree & rules[i].agree) == rules[i].agree && !(pair->differ & rules[i].never_differ)) return true;
+    return false;
 }
 
-/* One field of an article's citation is wrong, or its title is garbled, and all else agrees. */
-static bool is_certain_despite_error(const struct pair *pair) {
-    const struct evd_reference_features *a = pair->a, *b = pair->b;
-    if (!pair->is_distinctive || may_be_abstract(a) || may_be_abstract(b) || !all_agree(pair, AUTHORS)) return false;
-    if (any_differs(pair, VOLUME))
-        return pair->title == SAME && all_agree(pair, JOURNAL | YEAR) && shared_pages(pair) >= LONG_PAGES &&
-               a->first_page >= 10;
-    bool is_confirmed =
-        all_agree(pair, ABSTRACT) && (any_agrees(pair, DOI | PMID) || all_agree(pair, JOURNAL | VOLUME | ISSUE));
-    /* Abstracts that are not marked as such share a DOI, an issue and their first sentences, but take at most two
-     * pages. */
-    bool is_long = evd_page_count(a) >= ARTICLE_PAGES || evd_page_count(b) >= ARTICLE_PAGES;
-    if (any_differs(pair, PAGES))
-        return pair->title == SAME && !pair->has_other_letter && is_long &&
-               (is_confirmed || any_agrees(pair, DOI | PMID));
-    return (pair->title >= EXTENDED || pair->evidence.title_similarity >= NEAR_PERCENT) &&
-           (any_agrees(pair, PMID) || (is_long && (is_confirmed || all_agree(pair, DOI | PAGES))));
-}
-
-static bool is_certain(const struct pair *pair) {
-    const struct evd_reference_features *a = pair->a, *b = pair->b;
-    if (any_differs(pair, DOI | PMID) || years_are_apart(pair) || evd_title_signs_conflict(a->signs, b->signs))
-        return false;
-    if (is_certain_despite_error(pair)) return true;
-    if (any_differs(pair, VOLUME | PAGES)) return false;
-    if (pair->has_other_letter && !any_agrees(pair, PMID) && evd_page_count(a) < ARTICLE_PAGES &&
-        evd_page_count(b) < ARTICLE_PAGES)
-        return false;
-    if (any_agrees(pair, DOI | PMID) && pair->title == SAME && !any_differs(pair, AUTHORS)) return true;
-    return is_same_location(pair) ? is_certain_at_location(pair) : is_certain_without_pages(pair);
-}
-
-static bool is_short(const struct evd_reference_features *record) {
-    return evd_page_count(record) < ARTICLE_PAGES;
-}
-
-/* Another location in the same year may be a citation error. In another year it is a later publication. */
-static bool is_probable_elsewhere(const struct pair *pair) {
-    const struct evd_reference_features *a = pair->a, *b = pair->b;
-    if (pair->title != SAME || !all_agree(pair, AUTHORS) || a->is_heading || b->is_heading) return false;
-    if (any_differs(pair, DOI) && (any_differs(pair, VOLUME | ISSUE | PAGES) || !pair->is_distinctive)) return false;
-    if (any_differs(pair, ISSUE) && (!pair->is_distinctive || (!is_short(a) && !is_short(b)))) return false;
-    if (any_differs(pair, JOURNAL) && any_differs(pair, VOLUME) && !(is_short(a) && is_short(b))) return false;
-    return !any_differs(pair, YEAR) || all_agree(pair, JOURNAL | VOLUME) ||
-           (all_agree(pair, JOURNAL) && (a->volume == 0 || b->volume == 0));
-}
-
-static bool is_probable(const struct pair *pair) {
-    int similarity = pair->evidence.title_similarity;
-    bool is_near = pair->title >= EXTENDED || similarity >= NEAR_PERCENT;
-    if (any_agrees(pair, PMID) ||
-        (any_agrees(pair, DOI) && (is_near || (all_agree(pair, AUTHORS) && !any_differs(pair, PAGES)))))
-        return true;
-    /* A recurring title in another issue is another item, even on the same page. */
-    if (!pair->is_distinctive && pair->title != ABSENT &&
-        (any_differs(pair, VOLUME) || (any_differs(pair, ISSUE) && shared_pages(pair) < LONG_PAGES)))
-        return false;
-    if (all_agree(pair, PAGES) && any_agrees(pair, VOLUME | YEAR))
-        return is_near || (all_agree(pair, AUTHORS) && !any_differs(pair, DOI) &&
-                           (pair->title != UNRELATED || shared_pages(pair) >= ARTICLE_PAGES));
-    if (any_differs(pair, AUTHORS | PMID) || years_are_apart(pair)) return false;
-    if (any_differs(pair, DOI | VOLUME | PAGES)) return is_probable_elsewhere(pair);
-    if (is_near)
-        return pair->is_distinctive ||
-               (all_agree(pair, AUTHORS) && (pair->title == SAME || !any_differs(pair, JOURNAL))) ||
-               (pair->title == SAME && !any_differs(pair, YEAR | JOURNAL | ISSUE));
-    return all_agree(pair, AUTHORS) && !any_differs(pair, YEAR | JOURNAL | ISSUE) && similarity >= SIMILAR_PERCENT;
-}
-
-static bool is_same_kind(const struct evd_reference_features *a, const struct evd_reference_features *b) {
-    return a->notices == b->notices && a->part == b->part;
+static bool both_differ(uint64_t a, uint64_t b) {
+    return a != 0 && b != 0 && a != b;
 }
 
 static enum evd_duplicate_verdict verdict_of(const struct pair *pair) {
-    const struct evd_reference_features *a = pair->a, *b = pair->b;
-    if (a->registry_number != 0 && b->registry_number != 0 && a->registry_number != b->registry_number)
+    if (both_differ(pair->a->registry_number, pair->b->registry_number) || both_differ(pair->a->part, pair->b->part))
         return EVD_DUPLICATE_NO;
-    if (is_same_kind(a, b) && is_certain(pair)) return EVD_DUPLICATE_CERTAIN;
-    /* One database may omit the subtitle that says "Part 1" or "reply"; the pages then agree. */
-    if (!is_same_kind(a, b) && (!all_agree(pair, PAGES) || (a->part != 0 && b->part != 0))) return EVD_DUPLICATE_NO;
-    return is_probable(pair) ? EVD_DUPLICATE_PROBABLE : EVD_DUPLICATE_NO;
+    if (!(pair->differ & CONFLICTS) && meets_any(pair, merge_rules, sizeof merge_rules / sizeof *merge_rules))
+        return EVD_DUPLICATE_CERTAIN;
+    return meets_any(pair, queue_rules, sizeof queue_rules / sizeof *queue_rules) ? EVD_DUPLICATE_PROBABLE
+                                                                                  : EVD_DUPLICATE_NO;
 }
 
 struct evd_duplicate_evidence evd_duplicate_compare(const struct evd_reference_features *a,
@@ -336,8 +216,11 @@ struct evd_duplicate_evidence evd_duplicate_compare(const struct evd_reference_f
     struct pair pair = {.a = &first, .b = &second};
     evd_locations_align(&first, &second);
     compare_fields(&pair);
-    pair.evidence.verdict = verdict_of(&pair);
-    return pair.evidence;
+    return (struct evd_duplicate_evidence){.verdict = verdict_of(&pair),
+                                           .agree = pair.agree & FIELDS,
+                                           .differ = pair.differ & FIELDS,
+                                           .title_similarity = pair.title_similarity,
+                                           .conflicts = (pair.differ & (CONFLICTS | CLOSE_TITLE)) != 0};
 }
 
 bool evd_duplicate_is_possible(const struct evd_reference_features *a, const struct evd_reference_features *b) {
@@ -353,14 +236,8 @@ bool evd_duplicate_groups_match(const struct evd_reference_features *a, size_t a
     for (size_t i = 0; i < a_count; i++)
         for (size_t at = 0; at < b_count; at++) {
             const struct evd_duplicate_evidence evidence = evd_duplicate_compare(&a[i], &b[at]);
-            unsigned conflicts = evidence.differ & (DOI | PMID | VOLUME | PAGES | AUTHORS | ISSUE | TITLE);
-            if (evidence.agree & PAGES && evd_page_count(&a[i]) >= ARTICLE_PAGES &&
-                evd_page_count(&b[at]) >= ARTICLE_PAGES)
-                conflicts &= ~(unsigned)TITLE;
-            if (evidence.verdict == EVD_DUPLICATE_CERTAIN)
-                has_certain = true;
-            else if (conflicts != 0)
-                return false;
+            if (evidence.conflicts) return false;
+            has_certain |= evidence.verdict == EVD_DUPLICATE_CERTAIN;
         }
     return has_certain;
 }

@@ -1,5 +1,7 @@
 #include "evidenced/domain/references/duplicate_index.h"
 
+#include "evidenced/domain/references/author_list.h"
+
 enum { KEYS = 10, BUCKETS = 1 << 19, MAX_BLOCK = 64, AFFIX_BYTES = 20 };
 
 struct posting {
@@ -40,7 +42,8 @@ static void keys_of(const struct evd_reference_features *record, uint64_t ret_ke
     size_t affix = letters.size_bytes < AFFIX_BYTES ? letters.size_bytes : AFFIX_BYTES;
     uint64_t prefix = evd_key_hash(0, (struct evd_text){buffer, affix});
     uint64_t suffix = evd_key_hash(0, (struct evd_text){buffer + letters.size_bytes - affix, affix});
-    uint64_t author = record->names[0], year = (uint64_t)record->year, page = (uint64_t)record->first_page;
+    uint64_t author = evd_key_hash(0, evd_author_list_surname(record->authors));
+    uint64_t year = (uint64_t)record->year, page = (uint64_t)record->first_page;
     const uint64_t parts[KEYS][2] = {{record->doi, 1},
                                      {record->pmid, 1},
                                      {author, page},
@@ -73,6 +76,7 @@ static void insert(struct evd_duplicate_index *index, const struct evd_study *st
     entry->features.title = evd_text_copy(index->arena, record->title);
     if (record->signs.size_bytes > 0) entry->features.signs = evd_text_copy(index->arena, record->signs);
     entry->features.journal = evd_text_copy(index->arena, record->journal);
+    entry->features.authors = evd_text_copy(index->arena, record->authors);
     for (size_t i = 0; i < KEYS; i++) {
         if (keys[i] == 0) continue;
         entry->postings[i] = (struct posting){keys[i], entry, index->buckets[keys[i] % BUCKETS]};

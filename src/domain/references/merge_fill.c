@@ -81,3 +81,9 @@ bool evd_merge_fill(struct evd_merge *merge) {
     const struct evd_study_row after = evd_study_row_of(primary);
     return evd_study_row_equal_fields(&before, &after) != EVD_FIELDS_ALL;
 }
+
+struct evd_study evd_study_without_merge_fill(const struct evd_study *study) {
+    struct evd_study own = *study;
+    if (study->merge_fill != NULL) evd_study_set_fields(&own, NULL, (unsigned)study->merge_fill->fields);
+    return own;
+}

@@ -1,11 +1,12 @@
 #include "evidenced/domain/references/reference_features.h"
 
 #include "evidenced/base/bits.h"
+#include "evidenced/domain/references/author_list.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/references/title.h"
 
-enum { GRAM_BYTES = 4, MIN_TITLE_BYTES = 8, MIN_ABSTRACT_BYTES = 200, MAX_INITIALS = 3 };
-enum { HEADING_BYTES = 60, MIN_CONSONANTS = 4, MAX_PAGES = 500 };
+enum { GRAM_BYTES = 4, MIN_TITLE_BYTES = 8, MIN_ABSTRACT_BYTES = 200 };
+enum { HEADING_BYTES = 60, MAX_PAGES = 500 };
 enum { ERRATUM = 1, RETRACTION = 2, REPLY = 4, COMMENT = 8 };
 
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -141,19 +142,34 @@ static uint64_t part_of(struct evd_text key) {
     return 0;
 }
 
+/* Where an erratum's title cites the paper: "(vol 12, pg 34, 2005)" or "(Journal (2005) 12 (34-40))". Else its size. */
+static size_t find_corrected_citation(struct evd_text title) {
+    bool is_erratum = find_any(title, WORDS("erratum: ")) == 0;
+    size_t start = 0, depth = 0, nested = 0;
+    for (size_t at = 0; at < title.size_bytes; at++) {
+        if (title.bytes[at] == ')' && depth > 0) depth--;
+        if (title.bytes[at] != '(') continue;
+        if (depth == 0) start = at;
+        nested = depth++ == 0 ? 0 : nested + 1;
+    }
+    bool has_year_and_pages = nested >= 2 && contains_any(after(title, start), WORDS(" (19", " (20"));
+    if (start > 0 && (has_year_and_pages || (is_erratum && depth + nested > 0))) return start;
+    return find_any(title, WORDS("(vol "));
+}
+
 static void read_title(struct evd_reference_features *features, struct evd_text title, struct evd_arena *arena) {
-    /* These notes are appended to the original article's title; "(vol 12, pg 34, 2005)" to that of its erratum. */
+    /* These notes are appended to the original article's title. */
     title.size_bytes =
         find_any(title, WORDS("[erratum appears", "[erratum in", "[published erratum", "[published correction",
                               "[corrected]", "[see comment", "[comment in", "[retraction in", "[reprint in",
                               "(retracted article", "<original>", " [abstract"));
-    size_t citation = find_any(title, WORDS("(vol "));
-    const struct evd_text whole = evd_title_key(title, arena),
-                          kept = without_notes((struct evd_text){title.bytes, citation});
-    /* Embase ends an erratum's title with "(Journal (2005) 12 (34-40))". */
-    bool cites_original =
-        citation < title.size_bytes || (contains_any(title, WORDS("))")) && contains_any(title, WORDS(" (19", " (20")));
-    features->notices = notices_of(whole) | (cites_original ? ERRATUM : 0);
+    size_t citation = find_corrected_citation(title), comment = find_any(title, WORDS("... "));
+    /* CINAHL appends the citation of the paper that a letter is about. */
+    if (comment > citation || !contains_any(after(title, comment), WORDS("):"))) comment = citation;
+    const struct evd_text whole = evd_title_key(title, arena);
+    struct evd_text kept = without_notes((struct evd_text){title.bytes, comment});
+    if (find_any(kept, WORDS("erratum: ")) == 0) kept = after(kept, strlen("erratum: "));
+    features->notices = notices_of(whole) | (citation < title.size_bytes ? ERRATUM : 0);
     features->part = part_of(whole);
     features->title = kept.size_bytes == title.size_bytes ? whole : evd_title_key(kept, arena);
     features->signs = evd_title_signs(kept, arena);
@@ -161,45 +177,10 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
         whole.size_bytes < HEADING_BYTES &&
         contains_any(whole, WORDS("editor", "preface", "foreword", "book review", "this issue", "special issue",
                                   "special section", "from the president", "in brief"));
+    features->is_heading |= position_in(whole, WORDS("letter", "letters", "correspondence", "introduction", "news",
+                                                     "review", "reviews")) > 0 ||
+                            (features->notices != 0 && whole.size_bytes < HEADING_BYTES / 2);
     features->title_sketch = sketch_of(features->title);
-    for (struct evd_text rest = features->title; rest.size_bytes > 0;)
-        features->numerals = hash_numeral(features->numerals, evd_key_take_word(&rest));
-}
-
-/* Authors. */
-
-static bool has_lower_case(struct evd_text text) {
-    for (size_t i = 0; i < text.size_bytes; i++)
-        if ((uint8_t)text.bytes[i] >= 'a') return true;
-    return false;
-}
-
-/* Letters with accents are dropped, replaced or transcribed, so a long name counts by its consonants. */
-static uint32_t hash_name(struct evd_text name) {
-    char consonants[EVD_LIMIT_NAME_BYTES];
-    size_t size = 0;
-    for (size_t i = 0; i < name.size_bytes; i++)
-        if (strchr("aeiouy", name.bytes[i]) == NULL) consonants[size++] = name.bytes[i];
-    return (uint32_t)evd_key_hash(0, size >= MIN_CONSONANTS ? (struct evd_text){consonants, size} : name);
-}
-
-static void read_authors(struct evd_reference_features *features, struct evd_text authors, struct evd_arena *arena) {
-    if (contains_any(authors, WORDS("anonymous", "no author", "unknown"))) return;
-    bool is_mixed_case = has_lower_case(authors);
-    size_t other_authors_bytes = authors.size_bytes - find_any(authors, WORDS(",", ";", " and ", "&"));
-    while (authors.size_bytes > 0 && features->name_count < EVD_FEATURE_NAMES) {
-        char buffer[EVD_LIMIT_NAME_BYTES];
-        bool is_first = authors.size_bytes > other_authors_bytes;
-        const struct evd_text word = take_until(&authors, " ,;.-&\n");
-        if (word.size_bytes < 2 || (is_mixed_case && word.size_bytes <= MAX_INITIALS && !has_lower_case(word)))
-            continue;
-        const struct evd_text name = evd_key_letters(evd_title_key(word, arena), buffer);
-        if (name.size_bytes < 2 ||
-            position_in(name, WORDS("and", "et", "al", "de", "van", "von", "der", "den", "jr", "the")))
-            continue;
-        features->names[features->name_count++] = hash_name(name);
-        if (is_first || features->name_count == 1) features->first_author_names = features->name_count;
-    }
 }
 
 /* The source. */
@@ -294,7 +275,7 @@ struct evd_reference_features evd_reference_features_of(const struct evd_study *
                                               .is_supplement = evd_study_is_in_supplement(study)};
     if (evd_is_registry_number(study->custom_id)) features.registry_number = evd_key_hash(0, study->custom_id);
     read_title(&features, study->title, arena);
-    read_authors(&features, study->authors, arena);
+    features.authors = evd_author_list_key(study->authors, arena);
     read_pages(&features, study->pages);
     if (study->abstract.size_bytes >= MIN_ABSTRACT_BYTES)
         features.abstract_sketch = sketch_of(evd_title_key(evd_text_cut(study->abstract, EVD_LIMIT_NAME_BYTES), arena));

@@ -54,6 +54,10 @@ static bool is_letter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
+static bool has_digit_at(struct evd_text text, size_t at) {
+    return at < text.size_bytes && text.bytes[at] >= '0' && text.bytes[at] <= '9';
+}
+
 /* The size of a leading `<sup>`, `</i>` or `&amp;`; 0 when there is none. */
 static size_t markup_bytes(struct evd_text text) {
     if (text.bytes[0] != '<' && text.bytes[0] != '&') return 0;
@@ -111,6 +115,9 @@ struct evd_text evd_title_signs(struct evd_text title, struct evd_arena *arena) 
         if (minus > 0 &&
             (at == 0 || title.bytes[at - 1] == ' ') != (minus == rest.size_bytes || rest.bytes[minus] == ' '))
             signs[count++] = '-';
+        else if (rest.bytes[0] == '.' && has_digit_at(rest, 1) &&
+                 (at == 0 || strchr(" (<=>", title.bytes[at - 1]) != NULL))
+            signs[count++] = '.';
         else if (leading_sign(rest) != 0)
             signs[count++] = leading_sign(rest);
     }
@@ -188,15 +195,26 @@ static bool is_word_end(struct evd_text text) {
     return text.size_bytes == 0 || is_separator(text.bytes[0]);
 }
 
-/* Takes equal letters off both texts up to a common word end, so "follow up" equals "followup". */
-static bool take_equal(struct evd_text *a, struct evd_text *b) {
+/* What joins the rest of a key to the digit before it: ':' in 1.5, ' ' in 1-5 and 1,5, and 0 in 15 and 1,500. */
+static char number_joint(struct evd_text rest) {
+    if (!has_digit_at(rest, 1) || !is_separator(rest.bytes[0])) return 0;
+    if (rest.bytes[0] == ' ' && has_digit_at(rest, 2) && has_digit_at(rest, 3) && !has_digit_at(rest, 4)) return 0;
+    return rest.bytes[0];
+}
+
+/* Takes equal letters off both texts up to a common word end, so "follow up" equals "followup". 1.5 is not 15. */
+static bool take_equal(struct evd_text *a, struct evd_text *b, bool is_strict) {
     struct evd_text left = *a, right = *b;
     do {
         left = skip_separator(left);
         right = skip_separator(right);
         if (left.size_bytes == 0 || right.size_bytes == 0 || left.bytes[0] != right.bytes[0]) return false;
+        bool is_number = has_digit_at(left, 0);
         left = skip(left, 1);
         right = skip(right, 1);
+        if (is_number && number_joint(left) != number_joint(right) &&
+            (is_strict || number_joint(left) == 0 || number_joint(right) == 0))
+            return false;
     } while (!is_word_end(left) || !is_word_end(right));
     *a = left;
     *b = right;
@@ -209,7 +227,7 @@ static bool take_word(struct evd_text *a, struct evd_text *b, bool is_strict, bo
         !is_strict || is_first || evd_text_starts_with(*a, EVD_TEXT(":")) || evd_text_starts_with(*b, EVD_TEXT(":"));
     *a = skip_separator(*a);
     *b = skip_separator(*b);
-    if (take_equal(a, b) || take_article(a, takes_a) || take_article(b, takes_a)) return true;
+    if (take_equal(a, b, is_strict) || take_article(a, takes_a) || take_article(b, takes_a)) return true;
     struct evd_text left = first_word(*a), right = first_word(*b);
     *a = skip(*a, left.size_bytes);
     *b = skip(*b, right.size_bytes);
@@ -258,4 +276,10 @@ enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b) {
 
 bool evd_title_has_other_letter(struct evd_text a, struct evd_text b) {
     return !contains_title(a, b, true) && !contains_title(b, a, true);
+}
+
+bool evd_title_is_same(struct evd_text a, struct evd_text b) {
+    for (bool is_first = true; a.size_bytes > 0 && b.size_bytes > 0; is_first = false)
+        if (!take_word(&a, &b, true, is_first)) return false;
+    return a.size_bytes == b.size_bytes;
 }

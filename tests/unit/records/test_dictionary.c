@@ -81,6 +81,7 @@ static const struct {
     {98, "rankingChange"},
     {30, "studyEvent"},
     {31, "duplicatePair"},
+    {39, "mergeApproval"},
     {42, "linkDismissal"},
     {32, "revisionPack"},
     {120, "importSource"},

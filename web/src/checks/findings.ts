@@ -33,6 +33,7 @@ export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string)
       return { label: 'Open the diagram', path: ['prisma'] };
     case 'stopUnsupported':
       return { label: 'Open the test', path: stage ? ['stopping', stage] : ['stages'], needsAdmin: true };
+    case 'doubtfulMerge':
     case 'duplicates':
       return { label: 'Check the pairs', path: ['duplicates'], needsAdmin: true };
     case 'sameName':

@@ -14,6 +14,7 @@ struct evd_duplicate_evidence {
     enum evd_duplicate_verdict verdict;
     unsigned agree, differ; /* sets of fields; one that a record lacks is in neither */
     int title_similarity;   /* per cent */
+    bool conflicts;         /* they must not end in one study automatically, even through a third record */
 };
 
 /** Symmetric. */

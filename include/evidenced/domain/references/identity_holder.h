@@ -24,4 +24,7 @@ enum evd_title_match evd_identity_holders_compare(const struct evd_identity_hold
 /** Is the study among the identity's holders? */
 bool evd_identity_is_held_by(const struct evd_study_identity *identity, evd_uuid study);
 
+/** Do two records have one DOI, although an import would keep them apart? */
+bool evd_records_share_only_doi(const struct evd_study_row *a, const struct evd_study_row *b, struct evd_arena *arena);
+
 #endif

@@ -50,6 +50,9 @@ void evd_merge_reverse(struct evd_merge *merge);
  */
 bool evd_merge_fill(struct evd_merge *merge);
 
+/** A shallow copy without the fields that it took from its aliases, which would confirm their own merge. */
+struct evd_study evd_study_without_merge_fill(const struct evd_study *study);
+
 /** Does the study have a vote, a saved session or external data? */
 bool evd_study_has_work(const struct evd_study *study);
 

@@ -5,7 +5,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/records/dictionary.h"
 
-enum { EVD_SKETCH_WORDS = 16, EVD_FEATURE_NAMES = 10 };
+enum { EVD_SKETCH_WORDS = 16 };
 
 /* The set of a text's 4-grams, hashed into a bitmap. */
 struct evd_sketch {
@@ -17,13 +17,11 @@ struct evd_sketch {
 struct evd_reference_features {
     struct evd_text title;   /* as evd_title_key, without the notes that databases append */
     struct evd_text signs;   /* as evd_title_signs */
+    struct evd_text authors; /* as evd_author_list_key */
     struct evd_text journal; /* its significant words */
     struct evd_sketch title_sketch, abstract_sketch;
     uint64_t doi, pmid, registry_number;
-    uint64_t numerals;                 /* hash of the digits and Roman numerals in the title */
-    uint64_t part;                     /* hash of the number after "Part" */
-    uint32_t names[EVD_FEATURE_NAMES]; /* hashes of the authors' names, without initials */
-    size_t name_count, first_author_names;
+    uint64_t part; /* hash of the number after "Part" */
     int32_t year, volume, issue, first_page, last_page;
     unsigned notices;   /* bit set: the title marks an erratum, retraction, reply or comment */
     bool is_supplement; /* it appeared in a supplement or at a conference */

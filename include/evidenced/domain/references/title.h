@@ -26,7 +26,11 @@ enum evd_title_match evd_title_compare(struct evd_text a, struct evd_text b);
 /** Do two similar keys differ in a letter that no variant spelling explains? That may be nitrate and nitrite. */
 bool evd_title_has_other_letter(struct evd_text a, struct evd_text b);
 
-/** The signs that the key omits: < > ≤ ≥ ± % and a minus. In the arena; no bytes when there is none. */
+/** Do two keys differ at most in spacing, articles and variant spellings? Numbers must be written alike. */
+bool evd_title_is_same(struct evd_text a, struct evd_text b);
+
+/** The signs that the key omits: < > ≤ ≥ ± %, a minus and the point of ".5". In the arena; no bytes when there is none.
+ */
 struct evd_text evd_title_signs(struct evd_text title, struct evd_arena *arena);
 
 /** Does one title say "less" where the other says "more"? Databases drop signs, so a missing one is no conflict. */

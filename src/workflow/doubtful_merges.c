@@ -1,0 +1,99 @@
+#include "evidenced/workflow/doubtful_merges.h"
+
+#include "evidenced/domain/references/identity_holder.h"
+#include "evidenced/domain/references/merge.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
+
+#include <assert.h>
+
+enum { PAGE_RECORDS = 100 };
+
+static void add_doubt(struct evd_call *call, struct evd_doubtful_merges *page, const struct evd_study *holder,
+                      struct evd_doubtful_merge doubt) {
+    const struct evd_merge_approval *approval;
+    EVD_WANT(call, MERGE_APPROVAL, doubt.id, &approval);
+    evd_reader_fetch(call);
+    const struct evd_study *study = evd_study_primary_read(call, holder);
+    if (approval != NULL || !evd_study_is_there(study)) return;
+    const struct evd_study own = evd_study_without_merge_fill(holder);
+    doubt.study = study->base.id;
+    doubt.kept = evd_study_row_of(&own);
+    EVD_LIST_PUT(evd_call_arena(call), *page, NULL, &doubt);
+}
+
+/* Aliases are listed in the order of their merges, so those before this one are the group that it joined. */
+static bool would_merge_again(struct evd_call *call, const struct evd_study *alias, const struct evd_study *primary) {
+    struct evd_study before = *primary;
+    for (size_t i = 0; i < primary->aliases.count; i++)
+        if (evd_uuid_equal(primary->aliases.items[i], alias->base.id)) before.aliases.count = i;
+    struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    bool is_certain = evd_studies_are_certain_duplicates(call, &before, alias);
+    evd_reader_scope_end(call, &scope);
+    return is_certain;
+}
+
+static void read_aliases(struct evd_call *call, struct evd_doubtful_merges *page) {
+    const struct evd_value after = {.kind = EVD_VALUE_UUID, .uuid = page->next.after_event};
+    const struct evd_scan scan = {.index = EVD_INDEX_removed_studies,
+                                  .after = evd_uuid_is_nil(page->next.after_id) ? NULL : &after,
+                                  .after_id = page->next.after_id,
+                                  .limit = PAGE_RECORDS};
+    const struct evd_study *const *studies, *primaries[PAGE_RECORDS];
+    const struct evd_study_event *events[PAGE_RECORDS];
+    size_t count;
+    evd_reader_scan(call, &scan, &studies, &count);
+    for (size_t i = 0; i < count; i++) {
+        assert(studies[i]->removed != NULL);
+        EVD_WANT(call, STUDY_EVENT, studies[i]->removed->event, &events[i]);
+        EVD_WANT(call, STUDY, studies[i]->removed->merged_into, &primaries[i]);
+        page->next =
+            (struct evd_merge_walk){.after_event = studies[i]->removed->event, .after_id = studies[i]->base.id};
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (primaries[i] != NULL && events[i] != NULL && events[i]->automatic &&
+            !would_merge_again(call, studies[i], primaries[i]))
+            add_doubt(call, page, primaries[i],
+                      (struct evd_doubtful_merge){.id = events[i]->base.id,
+                                                  .alias = studies[i]->base.id,
+                                                  .hidden = evd_study_row_of(studies[i])});
+    if (count < PAGE_RECORDS) page->next = (struct evd_merge_walk){.is_at_citations = true};
+}
+
+/* The citation that added a study has the study's id, and its fields from before any correction. */
+static void read_citations(struct evd_call *call, struct evd_doubtful_merges *page) {
+    static const struct evd_value no_values;
+    const struct evd_scan scan = {
+        .all_of = EVD_IN_CITATION, .after = &no_values, .after_id = page->next.after_id, .limit = PAGE_RECORDS};
+    const struct evd_citation *const *citations, *firsts[PAGE_RECORDS] = {NULL};
+    const struct evd_study *studies[PAGE_RECORDS] = {NULL};
+    size_t count;
+    evd_reader_scan(call, &scan, &citations, &count);
+    for (size_t i = 0; i < count; i++) {
+        page->next.after_id = citations[i]->base.id;
+        if (evd_uuid_equal(citations[i]->base.id, citations[i]->study)) continue;
+        EVD_WANT(call, CITATION, citations[i]->study, &firsts[i]);
+        EVD_WANT(call, STUDY, citations[i]->study, &studies[i]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        if (studies[i] == NULL) continue;
+        const struct evd_study_row current = evd_study_row_of(studies[i]), *record = citations[i]->record;
+        if (evd_records_share_only_doi(record, &current, evd_call_arena(call)) &&
+            (firsts[i] == NULL || evd_records_share_only_doi(record, firsts[i]->record, evd_call_arena(call))))
+            add_doubt(call, page, studies[i],
+                      (struct evd_doubtful_merge){.id = citations[i]->base.id, .hidden = *record});
+    }
+    page->next.is_done = count < PAGE_RECORDS;
+}
+
+struct evd_doubtful_merges evd_doubtful_merges_read(struct evd_call *call, struct evd_merge_walk walk) {
+    struct evd_doubtful_merges page = {.next = walk};
+    assert(!walk.is_done);
+    if (walk.is_at_citations)
+        read_citations(call, &page);
+    else
+        read_aliases(call, &page);
+    return page;
+}
