@@ -37000,7 +37000,7 @@ components:
           type:
             - array
             - "null"
-          maxItems: 15
+          maxItems: 21
           items:
             type: string
             maxLength: 40
@@ -49344,6 +49344,48 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Keywords, separated by semicolons.
+        referenceType:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The type of publication as a RIS code, such as `JOUR`, `CHAP` or `THES`.
+        publisher:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The publisher, or the institution of a thesis or report.
+        editors:
+          type:
+            - string
+            - "null"
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The editors, separated by semicolons.
+        articleNumber:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The number that a journal gives an article in place of pages.
+        retraction:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: What a record says about the article's retraction. Any text marks the study as retracted.
+        supplementPaths:
+          type:
+            - string
+            - "null"
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The paths of the record's other attachments, one on each line.
       additionalProperties: false
     StudyStageView:
       type: object
@@ -49470,6 +49512,39 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Keywords, separated by semicolons.
+        referenceType:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The type of publication as a RIS code, such as `JOUR`, `CHAP` or `THES`.
+        publisher:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The publisher, or the institution of a thesis or report.
+        editors:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The editors, separated by semicolons.
+        articleNumber:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The number that a journal gives an article in place of pages.
+        retraction:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What a record says about the article's retraction. Any text marks the study as retracted.
+        supplementPaths:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: The paths of the record's other attachments, one on each line.
+        retracted:
+          type: boolean
+          description: The study has a `retraction`, or its title or keywords mark it as retracted.
         labels:
           type: array
           maxItems: 50

@@ -216,6 +216,13 @@ members:
   own: The caller's own entry; null when they have none.
   parent: The parent question and the answers that show this question.
   path: The enclosing instances and options, outermost first. An instance's or option's path ends with itself. Omitted at the top level.
+  referenceType: The type of publication as a RIS code, such as `JOUR`, `CHAP` or `THES`.
+  publisher: The publisher, or the institution of a thesis or report.
+  editors: The editors, separated by semicolons.
+  articleNumber: The number that a journal gives an article in place of pages.
+  retraction: What a record says about the article's retraction. Any text marks the study as retracted.
+  retracted: The study has a `retraction`, or its title or keywords mark it as retracted.
+  supplementPaths: The paths of the record's other attachments, one on each line.
   pdfRelativePath: The path of the full text, relative to the project's library.
   places: Reviewer slots taken, including unfinished work.
   pmid: The PubMed id.

@@ -158,7 +158,7 @@ static void check_retraction(struct evd_call *call, struct evd_checks *checks, c
     evd_checks_note(checks, (struct evd_checklist_case){
                                 .kind = EVD_CHECKLIST_RETRACTED,
                                 .study = study->base.id,
-                                .detail = evd_text_from(is_marked ? "Its title or keywords say so."
+                                .detail = evd_text_from(is_marked ? "Its record says so."
                                                                   : "One of its imported records says so.")});
 }
 

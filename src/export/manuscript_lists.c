@@ -4,6 +4,7 @@
  * The runs count the flow if it is an update, read the labels, then the listed studies a page at a time, then the
  * exclusions that were made elsewhere.
  */
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/reference_write.h"
@@ -182,14 +183,15 @@ static void write_reason(struct evd_sheet_writer *writer, struct evd_text reason
     evd_sheet_integer(writer, reports);
 }
 
-static void write_rows(struct evd_export_stream *stream, const struct list_page *page,
+static void write_rows(struct evd_export_stream *stream, const struct list_page *page, int64_t cut_ms,
                        struct evd_sheet_writer *writer) {
     struct evd_study_list *list = stream->part.list;
     for (const struct row *row = page->rows; row < page->rows + page->row_count; row++) {
         list->next = row->at;
         if (writer->csv.buffer->size_bytes >= EVD_LIMIT_EXPORT_PIECE) return;
         if (stream->part.source == &evd_source_included_ris) {
-            evd_reference_write_ris(row->study, writer->csv.buffer);
+            const struct evd_study study = evd_study_extended_by(row->study, cut_ms);
+            evd_reference_write_ris(&study, writer->csv.buffer);
             continue;
         }
         evd_sheet_text(writer, list->labels.items[row->at].label);
@@ -244,7 +246,7 @@ static bool list_write(struct evd_call *call, struct evd_export_stream *stream, 
     if (!stream->part.has_header) write_header(stream, &writer);
     if (list->next < list->labels.count) {
         assert(page->end > list->next);
-        write_rows(stream, page, &writer);
+        write_rows(stream, page, evd_stamp_ms(call->cut.stamp), &writer);
         return true;
     }
     write_steps(stream, page, &writer);

@@ -1,5 +1,6 @@
 #include "export/studies.h"
 
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/reference_write.h"
@@ -23,6 +24,10 @@ void evd_study_table_read(struct evd_call *call, const struct evd_export_stream 
     for (; page->count < batch.count && batch.items[page->count]->added_at <= cut_ms; page->count++) {
         struct evd_study_entry *entry = &page->entries[page->count];
         entry->study = batch.items[page->count];
+        if (entry->study->extended_at > cut_ms) {
+            const struct evd_study earlier = evd_study_extended_by(entry->study, cut_ms);
+            entry->study = evd_arena_copy(evd_call_arena(call), &earlier, sizeof earlier);
+        }
         entry->removal = removal_at_cut(call, entry->study);
         entry->main_report = evd_link_main_at(entry->study, call->cut.stamp);
         bool was_undone = !evd_study_exists(entry->study) && entry->study->removed->at <= cut_ms;

@@ -115,6 +115,16 @@ static void decode_verbatim(struct evd_text text, bool is_range, struct evd_buff
     }
 }
 
+static void add_editors(struct evd_record_builder *builder, struct bibtex_parser *parser, struct evd_text name) {
+    for (struct evd_text rest = evd_buffer_text(&parser->raw); rest.size_bytes > 0;) {
+        size_t size = first_author(rest);
+        parser->decoded.size_bytes = 0;
+        evd_latex_decode(head(rest, size), &parser->decoded);
+        evd_builder_add_parsed(builder, EVD_REFERENCE_EDITORS, name, evd_buffer_text(&parser->decoded));
+        rest = tail(rest, size + strlen("and"));
+    }
+}
+
 static void add_field(struct evd_references *references, struct bibtex_parser *parser, struct evd_text name) {
     for (struct evd_text rest = evd_buffer_text(&parser->raw); rest.size_bytes > 0;) {
         struct evd_text part = equals(name, "author") ? head(rest, first_author(rest)) : rest;
@@ -126,6 +136,9 @@ static void add_field(struct evd_references *references, struct bibtex_parser *p
             evd_latex_decode(part, &parser->decoded);
         evd_builder_add_named(&references->builder, name, evd_buffer_text(&parser->decoded));
     }
+    if (equals(name, "editor")) add_editors(&references->builder, parser, name);
+    if (is_listed(name, "file|pdf|local-url"))
+        evd_builder_add_parsed(&references->builder, EVD_REFERENCE_ATTACHMENTS, name, evd_buffer_text(&parser->raw));
 }
 
 static void add_macro(struct evd_source *source, struct bibtex_parser *parser, struct evd_text name) {
@@ -195,6 +208,7 @@ static bool next_entry(struct evd_references *references, struct evd_reference_r
             type = strip(type);
             is_entry = !is_listed(type, "@comment|@preamble|@string");
             evd_builder_begin(&references->builder);
+            evd_builder_add_parsed(&references->builder, EVD_REFERENCE_TYPE, EVD_TEXT(""), type);
             is_whole = is_entry || equals(type, "@string") ? read_entry(references, parser, !is_entry)
                                                            : read_delimited(&parser->rest, &ignored);
         } else {

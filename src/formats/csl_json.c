@@ -68,6 +68,9 @@ static void add_value(struct evd_references *references, const char *name, const
         evd_builder_add_named(&references->builder, evd_text_from(name), evd_buffer_text(value));
         return;
     }
+    if (strcmp(name, "editor") == 0 && print_person(value, json))
+        evd_builder_add_parsed(&references->builder, EVD_REFERENCE_EDITORS, EVD_TEXT("editor/family"),
+                               evd_buffer_text(value));
     if (depth > MAX_DEPTH || strcmp(name, "reference") == 0) return; /* the works that it cites */
     for (size_t i = 0; i < json_array_size(json); i++)
         add_value(references, name, json_array_get(json, i), depth + 1);

@@ -3,6 +3,7 @@
  */
 #include "formats/fields.h"
 
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "formats/scan.h"
 
@@ -105,6 +106,38 @@ static bool is_placeholder(struct evd_text text) {
            is_listed(text, "N/A|[No abstract available]|[No author name available]");
 }
 
+/* The word after a label in Zotero's Extra, whose lines a CSV joins. `Comment in: … PMID: 1` is another paper's. */
+static struct evd_text labelled_word(struct evd_text text, const char *label) {
+    static const char *const citing[] = {" in:", " on:", " of:", " for:"};
+    size_t at = find(text, label);
+    if (at > 0 && !is_among(char_at(text, at - 1), " ;\r\n")) return nothing;
+    for (size_t i = 0; i < sizeof citing / sizeof *citing; i++)
+        if (contains(head(text, at), citing[i])) return nothing;
+    return until(strip(tail(text, at + strlen(label))), spaces);
+}
+
+static struct evd_text embedded_doi(struct evd_text text) {
+    if (!is_url(text)) return labelled_word(text, "DOI:");
+    size_t at = find(text, "doi=10.");
+    return is_among(char_at(text, at - 1), "?&;") ? until(tail(text, at + strlen("doi=")), "&#; \t\r\n") : nothing;
+}
+
+/* PubMed gives `e1234 [pii]`, but also a publisher's long item id under that label. */
+static struct evd_text clean_article_number(struct evd_text text, bool is_guess) {
+    enum { NUMBER_BYTES = 12 };
+    if (begins(text, "PMID") || begins(text, "PMC")) return nothing;
+    if (!is_guess) return evd_given_whole(text);
+    text = strip(head(text, find(text, "[pii]")));
+    size_t letters = span_letters(text), digits = span_digits(tail(text, letters));
+    return digits > 0 && letters + digits == text.size_bytes && text.size_bytes <= NUMBER_BYTES ? text : nothing;
+}
+
+static struct evd_text clean_retraction(struct evd_text text, bool is_guess) {
+    if (is_guess) return strip(until(evd_text_cut(evd_retraction_in_note(text), EVD_LIMIT_NAME_BYTES), "\r\n"));
+    if (evd_given_is_none(text) || is_listed(text, "false|no|n|0|not retracted")) return nothing;
+    return text;
+}
+
 struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_text value, bool is_guess) {
     int64_t year;
     if (field == EVD_REFERENCE_TITLE) return value;
@@ -113,6 +146,12 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
         if (evd_year_read(value, &year) == EVD_YEAR_NONE || (is_guess && year < 1000)) return nothing;
         return value;
     }
+    if (field == EVD_REFERENCE_TYPE) return evd_reference_type_code(value);
+    if (field == EVD_REFERENCE_RETRACTION) return clean_retraction(value, is_guess);
+    if (field == EVD_REFERENCE_RETRACTED_FLAG) return is_listed(value, "true|yes|y|1|retracted") ? value : nothing;
+    if (field == EVD_REFERENCE_ARTICLE_NUMBER) return clean_article_number(value, is_guess);
+    if (field == EVD_REFERENCE_EMBEDDED_DOI) return embedded_doi(value);
+    if (field == EVD_REFERENCE_EMBEDDED_PMID) return clean_pmid(labelled_word(value, "PMID:"), false);
     if (field == EVD_REFERENCE_DOI) return clean_doi(value, is_guess);
     if (field == EVD_REFERENCE_PMID) return clean_pmid(value, is_guess);
     if (field == EVD_REFERENCE_URL) return is_guess && !is_url(value) ? nothing : first_url(value);
@@ -129,7 +168,8 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
 }
 
 bool evd_reference_is_prose(enum evd_reference_field field) {
-    return field <= EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_JOURNAL || field == EVD_REFERENCE_KEYWORDS;
+    return field <= EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_JOURNAL || field == EVD_REFERENCE_KEYWORDS ||
+           field == EVD_REFERENCE_PUBLISHER || field == EVD_REFERENCE_EDITORS || field == EVD_REFERENCE_OTHER_AUTHORS;
 }
 
 bool evd_reference_is_identifier(enum evd_reference_field field) {

@@ -24,10 +24,23 @@ enum evd_reference_field {
     EVD_REFERENCE_ISSUE,
     EVD_REFERENCE_PAGES,
     EVD_REFERENCE_KEYWORDS,
+    EVD_REFERENCE_CORE_FIELDS, /* only those above identify a header, and are columns of the exported table */
+    EVD_REFERENCE_TYPE = EVD_REFERENCE_CORE_FIELDS,
+    EVD_REFERENCE_PUBLISHER,
+    EVD_REFERENCE_EDITORS,
+    EVD_REFERENCE_ARTICLE_NUMBER,
+    EVD_REFERENCE_RETRACTION,
+    EVD_REFERENCE_SUPPLEMENT_PATHS,
     EVD_REFERENCE_FIELDS,
     /* Values that contribute to one of the fields above. */
     EVD_REFERENCE_END_PAGE = EVD_REFERENCE_FIELDS,
     EVD_REFERENCE_GIVEN_NAME, /* of the latest author */
+    EVD_REFERENCE_EDITOR_GIVEN_NAME,
+    EVD_REFERENCE_OTHER_AUTHORS, /* the list in a second notation, used if it has more names */
+    EVD_REFERENCE_EMBEDDED_DOI,  /* in a link's query, or in Zotero's Extra */
+    EVD_REFERENCE_EMBEDDED_PMID,
+    EVD_REFERENCE_RETRACTED_FLAG,
+    EVD_REFERENCE_ATTACHMENTS,
     EVD_REFERENCE_SUBTITLE,
     EVD_REFERENCE_DATABASE,
     EVD_REFERENCE_PUBMED_NUMBER, /* these four are the PMID if the record comes from that database */
@@ -52,7 +65,7 @@ struct evd_vocabulary {
 extern const struct evd_vocabulary evd_vocabulary_table, evd_vocabulary_ris, evd_vocabulary_medline, evd_vocabulary_wos,
     evd_vocabulary_endnote, evd_vocabulary_refworks, evd_vocabulary_ovid, evd_vocabulary_bibtex,
     evd_vocabulary_endnote_xml, evd_vocabulary_pubmed_xml, evd_vocabulary_ictrp_xml, evd_vocabulary_ovid_labelled,
-    evd_vocabulary_csl;
+    evd_vocabulary_csl, evd_vocabulary_ebsco_xml;
 
 /* Lower is better. */
 enum { EVD_RANK_NONE, EVD_RANK_MAPPED, EVD_RANK_BEST, EVD_RANK_GUESS = 128 };
@@ -66,6 +79,12 @@ enum evd_reference_field evd_reference_field_named(struct evd_text key);
 
 /** The part of a trimmed value that belongs in the field; empty for a placeholder or a wrong guess. Borrows. */
 struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_text value, bool is_guess);
+
+/** The RIS code for any format's name of a publication type; empty if it is unknown. Static. */
+struct evd_text evd_reference_type_code(struct evd_text name);
+
+/** Are the secondary authors (`A2`) of this RIS type its editors? PsycINFO lists an article's cited authors there. */
+bool evd_reference_type_is_edited(struct evd_text code);
 
 /** Is it prose or names, in which HTML entities are decoded? */
 bool evd_reference_is_prose(enum evd_reference_field field);

@@ -1,14 +1,19 @@
 #include "formats/record.h"
 
 #include "evidenced/domain/references/reference_features.h"
+#include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/references/study_identity.h"
+#include "formats/attachments.h"
 #include "formats/entities.h"
+#include "formats/markup.h"
 
 #include <assert.h>
 
 enum { LONGEST_PMID = 8, RESERVED_COLUMNS = 100, EXPORTED_LABELS_BYTES = 128 * 1024 };
 
 static size_t max_bytes(enum evd_reference_field field) {
+    if (field == EVD_REFERENCE_OTHER_AUTHORS || field == EVD_REFERENCE_ATTACHMENTS) return EVD_LIMIT_TEXT_BYTES;
     return field == EVD_REFERENCE_YEAR || field >= EVD_REFERENCE_FIELDS ? EVD_LIMIT_NAME_BYTES
                                                                         : evd_type_study_row.fields[field].max;
 }
@@ -87,7 +92,10 @@ static void append(struct evd_slot *slot, const struct evd_column *column, const
 
 /* What joins repeated values; NULL if only the first counts. */
 static const char *separator_of(enum evd_reference_field field) {
-    if (field == EVD_REFERENCE_ABSTRACT) return "\n";
+    if (field == EVD_REFERENCE_ABSTRACT || field == EVD_REFERENCE_SUPPLEMENT_PATHS ||
+        field == EVD_REFERENCE_ATTACHMENTS)
+        return "\n";
+    if (field == EVD_REFERENCE_EDITORS || field == EVD_REFERENCE_OTHER_AUTHORS) return "; ";
     return field == EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_KEYWORDS || field == EVD_REFERENCE_DATABASE ? "; "
                                                                                                                 : NULL;
 }
@@ -214,10 +222,30 @@ static void add_to_digest(struct evd_record_builder *builder, struct evd_text na
     builder->digest += (hash ^ hash >> 32U) * 0x9E3779B97F4A7C15U;
 }
 
+static void add_attachments(struct evd_record_builder *builder, struct evd_column *column, struct evd_text list,
+                            bool is_guess) {
+    if (is_guess && !begins(list, "file:") && !begins(list, "internal-pdf:")) return;
+    while (list.size_bytes > 0)
+        store(builder, EVD_REFERENCE_ATTACHMENTS, column, EVD_RANK_BEST,
+              evd_attachments_take(&list, builder->vocabulary == &evd_vocabulary_bibtex, &builder->decoded));
+}
+
+void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text name,
+                            struct evd_text value) {
+    struct evd_column *column = &builder->unnamed;
+    for (size_t i = 0; i < builder->column_count; i++)
+        if (is_named(&builder->columns[i], name)) column = &builder->columns[i];
+    if (column->is_mapped) return;
+    if (field == EVD_REFERENCE_ATTACHMENTS)
+        add_attachments(builder, column, value, false);
+    else
+        store(builder, field, column, EVD_RANK_BEST, evd_reference_clean(field, strip(value), false));
+}
+
 void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value) {
     value = strip(value);
     if (value.size_bytes == 0) return;
-    add_to_digest(builder, column->name, value);
+    if (builder->key == NULL || builder->key == column) add_to_digest(builder, column->name, value);
     if (builder->is_exact && column->label == 0 && !column->is_mapped && equals(column->name, "labels"))
         add_exported_labels(builder, column, value);
     if (column->label != 0 && evd_spreadsheet_is_error(value))
@@ -226,7 +254,7 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_SLOTS; field++) {
         uint8_t rank = column->ranks[field];
         bool is_guess = rank >= EVD_RANK_GUESS;
-        if (rank == EVD_RANK_NONE || (is_guess && builder->is_exact)) continue;
+        if (rank == EVD_RANK_NONE || ((is_guess || field == EVD_REFERENCE_EMBEDDED_DOI) && builder->is_exact)) continue;
         if (!is_guess && has_former_reading(field)) store_former(builder, field, column, value);
         /* An unlabelled DOI in a note may be that of another study. */
         if (field == EVD_REFERENCE_DOI && column->ranks[EVD_REFERENCE_NOTE] != EVD_RANK_NONE && !begins(value, "doi:"))
@@ -236,12 +264,18 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
         } else if (field == EVD_REFERENCE_GIVEN_NAME) {
             append(&builder->slots[EVD_REFERENCE_AUTHORS], column, ", ", value, max_bytes(EVD_REFERENCE_AUTHORS));
             column->read_as = "authors";
+        } else if (field == EVD_REFERENCE_EDITOR_GIVEN_NAME) {
+            append(&builder->slots[EVD_REFERENCE_EDITORS], column, ", ", value, max_bytes(EVD_REFERENCE_EDITORS));
+            column->read_as = "editors";
+        } else if (field == EVD_REFERENCE_ATTACHMENTS) {
+            add_attachments(builder, column, value, is_guess);
         } else if (evd_reference_is_prose(field) && !builder->is_exact) {
             store(builder, field, column, rank,
                   evd_reference_clean(field, evd_entities_decode(value, &builder->decoded), is_guess));
         } else {
             store(builder, field, column, rank,
-                  builder->is_exact ? value : evd_reference_clean(field, value, is_guess));
+                  builder->is_exact && field < EVD_REFERENCE_FIELDS ? value
+                                                                    : evd_reference_clean(field, value, is_guess));
         }
     }
 }
@@ -306,6 +340,98 @@ static void derive_fields(struct evd_record_builder *builder) {
         (evd_builder_has(builder, EVD_REFERENCE_DOI) || evd_builder_has(builder, EVD_REFERENCE_PMID) ||
          evd_builder_has(builder, EVD_REFERENCE_VOLUME)))
         clear_slots(&slots[EVD_REFERENCE_CUSTOM_ID], 1, builder->arena);
+}
+
+static bool is_mapped(const struct evd_record_builder *builder, enum evd_reference_field field) {
+    for (size_t i = 0; i < builder->options->mapping_count; i++)
+        if (evd_reference_field_named(builder->options->mappings[i].field) == field) return true;
+    return builder->slots[field].rank == EVD_RANK_MAPPED;
+}
+
+/* True if the field was empty and now has the value of the slot `from`. */
+static bool fill_from(struct evd_record_builder *builder, enum evd_reference_field field,
+                      enum evd_reference_field from) {
+    if (evd_builder_has(builder, field) || is_mapped(builder, field)) return false;
+    store(builder, field, builder->slots[from].column, UINT8_MAX, value_of(builder, from));
+    return evd_builder_has(builder, field);
+}
+
+static void derive_contributors(struct evd_record_builder *builder) {
+    struct evd_slot *slots = builder->slots, authors = slots[EVD_REFERENCE_AUTHORS];
+    struct evd_text own = value_of(builder, EVD_REFERENCE_AUTHORS),
+                    other = value_of(builder, EVD_REFERENCE_OTHER_AUTHORS);
+    bool has_more = other.size_bytes > 0 && (own.size_bytes == 0 || count_char(other, ';') > count_char(own, ';'));
+    if (has_more && authors.problem_column == NULL && !is_mapped(builder, EVD_REFERENCE_AUTHORS)) {
+        slots[EVD_REFERENCE_AUTHORS] = slots[EVD_REFERENCE_OTHER_AUTHORS];
+        slots[EVD_REFERENCE_OTHER_AUTHORS] = authors;
+    }
+    if (slots[EVD_REFERENCE_EDITORS].rank >= EVD_RANK_GUESS &&
+        !evd_reference_type_is_edited(value_of(builder, EVD_REFERENCE_TYPE)))
+        clear_slots(&slots[EVD_REFERENCE_EDITORS], 1, builder->arena);
+}
+
+/* A mark in the title becomes a field too, so that it reaches the study that the record matches. */
+static void derive_retraction(struct evd_record_builder *builder) {
+    const struct evd_study_row row = {.title = value_of(builder, EVD_REFERENCE_TITLE),
+                                      .keywords = value_of(builder, EVD_REFERENCE_KEYWORDS)};
+    struct evd_column *flag = builder->slots[EVD_REFERENCE_RETRACTED_FLAG].column;
+    if (flag != NULL || evd_reference_is_retracted(&row))
+        store(builder, EVD_REFERENCE_RETRACTION, flag != NULL ? flag : &builder->unnamed, UINT8_MAX,
+              EVD_TEXT("Marked as retracted"));
+}
+
+/* Empty a slot. The value that it had is returned, and lasts until the next record. */
+static struct evd_text take_value(struct evd_record_builder *builder, enum evd_reference_field field,
+                                  struct evd_buffer *storage) {
+    if (storage->arena == NULL) evd_buffer_init(storage, builder->arena, 0);
+    storage->size_bytes = 0;
+    evd_buffer_add_text(storage, value_of(builder, field));
+    builder->slots[field].value.size_bytes = 0;
+    return evd_buffer_text(storage);
+}
+
+static void derive_paths(struct evd_record_builder *builder, struct evd_source_record *source) {
+    const enum evd_reference_field field = EVD_REFERENCE_PDF_RELATIVE_PATH;
+    struct evd_column *column = builder->slots[EVD_REFERENCE_ATTACHMENTS].column;
+    struct evd_text entries = value_of(builder, EVD_REFERENCE_ATTACHMENTS);
+    if (entries.size_bytes == 0 || is_mapped(builder, field)) return;
+    if (!evd_builder_has(builder, field) || builder->slots[field].rank >= EVD_RANK_GUESS) {
+        source->revised_fields |= EVD_FIELDS_PDF_PATH;
+        source->unrevised_path = take_value(builder, field, &builder->unrevised_path);
+        clear_slots(&builder->slots[field], 1, builder->arena);
+        store(builder, field, column, EVD_RANK_BEST,
+              evd_attachments_paper(entries, value_of(builder, EVD_REFERENCE_TITLE)));
+    }
+    while (entries.size_bytes > 0) {
+        struct evd_text path = until(take_line(&entries), "\t");
+        if (!evd_text_equal(path, value_of(builder, field)))
+            store(builder, EVD_REFERENCE_SUPPLEMENT_PATHS, column, EVD_RANK_GUESS, path);
+    }
+}
+
+static void remove_title_markup(struct evd_record_builder *builder, struct evd_source_record *source) {
+    struct evd_text title = value_of(builder, EVD_REFERENCE_TITLE);
+    if (!contains(title, "<")) return;
+    builder->decoded.size_bytes = 0;
+    evd_markup_remove(title, &builder->decoded);
+    struct evd_text plain = strip(evd_buffer_text(&builder->decoded));
+    if (plain.size_bytes == 0 || plain.size_bytes == title.size_bytes) return;
+    source->revised_fields |= EVD_FIELDS_TITLE;
+    source->unrevised_title = take_value(builder, EVD_REFERENCE_TITLE, &builder->unrevised_title);
+    evd_buffer_add_text(&builder->slots[EVD_REFERENCE_TITLE].value, plain);
+}
+
+/* `source` notes what changes, so that the record still matches the study that release 0.3.0 made of it. */
+static void revise_fields(struct evd_record_builder *builder, struct evd_source_record *source) {
+    struct evd_slot *type = &builder->slots[EVD_REFERENCE_TYPE];
+    derive_paths(builder, source);
+    /* Our RIS export writes JOUR for a study without a type. */
+    if (builder->has_study_id && type->rank != EVD_RANK_MAPPED && equals(evd_buffer_text(&type->value), "JOUR"))
+        clear_slots(type, 1, builder->arena);
+    if (builder->is_exact || builder->has_study_id) return;
+    if (fill_from(builder, EVD_REFERENCE_DOI, EVD_REFERENCE_EMBEDDED_DOI)) source->revised_fields |= EVD_FIELDS_DOI;
+    if (fill_from(builder, EVD_REFERENCE_PMID, EVD_REFERENCE_EMBEDDED_PMID)) source->revised_fields |= EVD_FIELDS_PMID;
+    remove_title_markup(builder, source);
 }
 
 static void add_subtitle(struct evd_record_builder *builder) {
@@ -410,6 +536,9 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
         (struct evd_source_record){.digest = (int64_t)(builder->digest >> 1U | 1U), .is_export = builder->has_study_id};
     derive_fields(builder);
     add_subtitle(builder);
+    derive_contributors(builder);
+    revise_fields(builder, &row.source);
+    derive_retraction(builder);
     row.source.former = former_fields(builder);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
         const struct evd_field *declared = &evd_type_study_row.fields[field];

@@ -32,14 +32,17 @@ struct evd_record_builder {
     struct evd_column columns[EVD_LIMIT_IMPORT_COLUMNS];
     size_t column_count;
     struct evd_slot slots[EVD_REFERENCE_SLOTS], labels[EVD_LIMIT_STUDY_LABELS], notes;
-    struct evd_slot former[EVD_REFERENCE_FIELDS]; /* the values before decoding, as earlier releases stored them */
-    struct evd_slot exported_labels;              /* `name=value; name=value`, from our own export */
-    uint64_t digest;                              /* of the record's values so far */
-    bool has_study_id;                            /* as the records of our exports do */
-    bool in_lines;                                /* positions are lines, not rows */
-    bool is_exact;                                /* values come from our own export and are not cleaned */
-    struct evd_buffer decoded;                    /* the value being added, without entities */
-    bool is_table;                                /* it may have been through a spreadsheet */
+    struct evd_slot former[EVD_REFERENCE_FIELDS];      /* the values before decoding, as earlier releases stored them */
+    struct evd_slot exported_labels;                   /* `name=value; name=value`, from our own export */
+    uint64_t digest;                                   /* of the record's values so far */
+    bool has_study_id;                                 /* as the records of our exports do */
+    bool in_lines;                                     /* positions are lines, not rows */
+    bool is_exact;                                     /* values come from our own export and are not cleaned */
+    struct evd_buffer decoded;                         /* the value being added, without entities */
+    struct evd_buffer unrevised_title, unrevised_path; /* for the source record */
+    struct evd_column unnamed;                         /* of values that have no tag, such as a BibTeX entry's type */
+    const struct evd_column *key; /* if set, rows with equal fields are told apart by this column alone */
+    bool is_table;                /* it may have been through a spreadsheet */
 };
 
 /** Register a column and rank it by the vocabulary and the user's mappings. There must be room for it. */
@@ -51,6 +54,10 @@ void evd_builder_begin(struct evd_record_builder *builder);
 /* Add a value, which is copied. */
 void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value);
 void evd_builder_add_named(struct evd_record_builder *builder, struct evd_text name, struct evd_text value);
+
+/** Add a value that the parser itself assigned to a field, unless the user mapped `name`. It is not in the digest. */
+void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text name,
+                            struct evd_text value);
 
 static inline bool evd_builder_has(const struct evd_record_builder *builder, enum evd_reference_field field) {
     return builder->slots[field].value.size_bytes > 0;

@@ -31,7 +31,7 @@ bool evd_reference_column_is_known(const void *context, struct evd_text name) {
     for (size_t i = 0; i < requested_count(context); i++)
         if (evd_text_equal_ignoring_case(name, requested_name(context, i))) return true;
     evd_vocabulary_rank(&evd_vocabulary_table, name, ranks);
-    for (size_t i = 0; i < EVD_REFERENCE_FIELDS; i++)
+    for (size_t i = 0; i < EVD_REFERENCE_CORE_FIELDS; i++)
         if (is_certain(ranks[i])) return true;
     return false;
 }
@@ -165,6 +165,19 @@ static bool next_vertical(struct evd_references *references, struct evd_referenc
     return first != 0;
 }
 
+/* Covidence's extraction export has a row for each reviewer of a study, under one number. NULL for other tables. */
+static const struct evd_column *study_number_column(const struct evd_record_builder *builder) {
+    const struct evd_column *number = NULL;
+    bool has_reviewer = false;
+    for (size_t i = 0; i < builder->column_count; i++) {
+        struct evd_text name = strip(builder->columns[i].name);
+        if (is_listed(name, "Covidence #|Covidence#|Covidence ID|Covidence number|Covidence.."))
+            number = &builder->columns[i];
+        has_reviewer |= begins(name, "Reviewer");
+    }
+    return has_reviewer ? number : NULL;
+}
+
 void evd_reference_table_open(struct evd_references *references) {
     const struct evd_reference_options *options = &references->options;
     struct evd_table_options how = {.is_known = evd_reference_column_is_known,
@@ -187,6 +200,7 @@ void evd_reference_table_open(struct evd_references *references) {
     if (header->is_vertical) return;
     for (size_t i = 0; i < header->count; i++)
         evd_builder_new_column(&references->builder, header->names[i])->number = i + 1;
+    references->builder.key = study_number_column(&references->builder);
     parser->has_title = assign_field(references, EVD_REFERENCE_TITLE);
     for (enum evd_reference_field field = EVD_REFERENCE_ABSTRACT; field < EVD_REFERENCE_FIELDS; field++)
         (void)assign_field(references, field);

@@ -5,7 +5,7 @@
 #include "formats/fields.h"
 #include "formats/scan.h"
 
-_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_FIELDS + 2, "every field is exported");
+_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_CORE_FIELDS + 2, "every core field is exported");
 
 enum { LABELS_COLUMN = EVD_REFERENCE_COLUMNS - 1 };
 
@@ -93,7 +93,7 @@ static bool write_authors(const char *tag, struct evd_text list, struct evd_buff
 static bool write_field(const char *tag, enum evd_reference_field field, struct evd_text value,
                         struct evd_buffer *out) {
     bool is_exact = true;
-    if (field == EVD_REFERENCE_AUTHORS) return write_authors(tag, value, out);
+    if (field == EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_EDITORS) return write_authors(tag, value, out);
     if (field == EVD_REFERENCE_PMID) {
         (void)write_tag(tag, field, evd_text_print(out->arena, "PMID:" EVD_TEXT_FMT, EVD_TEXT_ARG(value)), out);
         return true;
@@ -117,18 +117,35 @@ static void write_exact_note(const char *key, struct evd_text value, struct evd_
     evd_buffer_add_text(out, EVD_TEXT("\r\n"));
 }
 
+static void write_value(const char *tag, enum evd_reference_field field, struct evd_text value,
+                        struct evd_buffer *out) {
+    value = strip(value);
+    if (value.size_bytes > 0 && (tag == NULL || !write_field(tag, field, value, out)))
+        write_exact_note(evd_type_study_row.fields[field].key, value, out);
+}
+
+static void write_extended_fields(const struct evd_study *study, struct evd_text type, struct evd_buffer *out) {
+    if (!evd_text_equal(type, study->reference_type)) write_value(NULL, EVD_REFERENCE_TYPE, study->reference_type, out);
+    write_value("PB", EVD_REFERENCE_PUBLISHER, study->publisher, out);
+    write_value(evd_reference_type_is_edited(type) ? "A2" : "ED", EVD_REFERENCE_EDITORS, study->editors, out);
+    write_value("C7", EVD_REFERENCE_ARTICLE_NUMBER, study->article_number, out);
+    write_value(NULL, EVD_REFERENCE_RETRACTION, study->retraction, out);
+    write_value(NULL, EVD_REFERENCE_SUPPLEMENT_PATHS, study->supplement_paths, out);
+}
+
 void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out) {
     static const char *const tags[EVD_REFERENCE_FIELDS] = {
         [EVD_REFERENCE_TITLE] = "TI", [EVD_REFERENCE_ABSTRACT] = "AB", [EVD_REFERENCE_AUTHORS] = "AU",
         [EVD_REFERENCE_YEAR] = "PY",  [EVD_REFERENCE_JOURNAL] = "T2",  [EVD_REFERENCE_DOI] = "DO",
         [EVD_REFERENCE_PMID] = "AN",  [EVD_REFERENCE_URL] = "UR",      [EVD_REFERENCE_VOLUME] = "VL",
         [EVD_REFERENCE_ISSUE] = "IS", [EVD_REFERENCE_PAGES] = "SP",    [EVD_REFERENCE_KEYWORDS] = "KW"};
-    evd_buffer_print(out, "TY  - JOUR\r\nID  - %s\r\n", evd_reference_cell(study, 0, out->arena).bytes);
-    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
-        struct evd_text value = strip(evd_reference_cell(study, field + 1, out->arena));
-        if (value.size_bytes > 0 && (tags[field] == NULL || !write_field(tags[field], field, value, out)))
-            write_exact_note(evd_reference_column_name(field + 1), value, out);
-    }
+    struct evd_text type = evd_reference_type_code(study->reference_type);
+    if (type.size_bytes == 0) type = evd_text_from(study->reference_type.size_bytes == 0 ? "JOUR" : "GEN");
+    evd_buffer_print(out, "TY  - " EVD_TEXT_FMT "\r\nID  - %s\r\n", EVD_TEXT_ARG(type),
+                     evd_reference_cell(study, 0, out->arena).bytes);
+    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_CORE_FIELDS; field++)
+        write_value(tags[field], field, evd_reference_cell(study, field + 1, out->arena), out);
+    write_extended_fields(study, type, out);
     if (study->labels.count > 0) write_exact_note("labels", labels_cell(study, out->arena), out);
     evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
 }

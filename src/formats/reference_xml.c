@@ -1,6 +1,6 @@
 /*
- * References from the XML of PubMed, EndNote and the WHO trial portal (ICTRP). Each element that holds text becomes a
- * value named `parent/element`.
+ * References from the XML of PubMed, EndNote, EBSCOhost and the WHO trial portal (ICTRP). Each element that holds text
+ * becomes a value named `parent/element`.
  */
 #include "formats/references_private.h"
 #include "formats/xml.h"
@@ -14,7 +14,8 @@ static const struct schema {
 } schemas[] = {
     {"pubmed-xml", "PubmedArticleSet|PubmedBookArticleSet|PubmedArticle|PubmedBookArticle",
      "PubmedArticle|PubmedBookArticle", &evd_vocabulary_pubmed_xml, ""},
-    {"endnote-xml", "xml|records|record", "record", &evd_vocabulary_endnote_xml, ""},
+    {"endnote-xml", "xml|record", "record", &evd_vocabulary_endnote_xml, ""},
+    {"ebsco-xml", "rec", "rec", &evd_vocabulary_ebsco_xml, ""},
     {"ictrp-xml", "Trials_downloaded_from_ICTRP", "Trial", &evd_vocabulary_ictrp_xml,
      "Study_type|Study_design|Inclusion_Criteria|Exclusion_Criteria|Condition|Intervention|Primary_outcome"},
 };
@@ -25,6 +26,7 @@ struct xml_parser {
     struct evd_xml_event event;
     char names[EVD_XML_DEPTH + 1][2 * NAME_BYTES + 2]; /* of the open elements, by depth */
     struct evd_buffer value, section;
+    bool lists_editors; /* PubMed's latest AuthorList does */
 };
 
 /* EndNote exports control characters that were pasted into it, although XML forbids them. */
@@ -53,9 +55,13 @@ static void add_text(struct evd_buffer *value, struct evd_text text) {
 static void enter_element(struct xml_parser *parser) {
     const struct evd_xml_event *event = &parser->event;
     struct evd_text type = evd_xml_attribute(event, equals(event->text, "ELocationID") ? "EIdType" : "IdType");
+    if (equals(event->text, "ui")) type = evd_xml_attribute(event, "type");
+    if (equals(event->text, "AuthorList")) parser->lists_editors = equals(evd_xml_attribute(event, "Type"), "editors");
+    struct evd_text name = event->text;
+    if (parser->lists_editors && equals(name, "Author")) name = EVD_TEXT("Editor");
     struct evd_text label = evd_xml_attribute(event, "Label");
     (void)snprintf(parser->names[event->depth], sizeof *parser->names, EVD_TEXT_FMT "%s" EVD_TEXT_FMT,
-                   EVD_TEXT_ARG(evd_text_cut(event->text, NAME_BYTES)), type.size_bytes > 0 ? "/" : "",
+                   EVD_TEXT_ARG(evd_text_cut(name, NAME_BYTES)), type.size_bytes > 0 ? "/" : "",
                    EVD_TEXT_ARG(evd_text_cut(type, NAME_BYTES)));
     parser->value.size_bytes = 0;
     if (!is_listed(label, "|UNLABELLED"))
@@ -94,17 +100,41 @@ static void read_value(struct evd_references *references, struct xml_parser *par
     parser->value.size_bytes = 0;
 }
 
+/* The values that a start tag itself gives. */
+static void read_start_tag(struct evd_record_builder *builder, const struct xml_parser *parser) {
+    static const struct {
+        const char *element, *attribute, *name;
+    } ebsco[] = {{"header", "shortDbName", "shortDbName"}, {"header", "uiTerm", "uiTerm"}, {"dt", "year", "dt/year"}};
+    const struct evd_xml_event *event = &parser->event;
+    if (evd_xml_starts(event, "ref-type"))
+        evd_builder_add_parsed(builder, EVD_REFERENCE_TYPE, event->text, evd_xml_attribute(event, "name"));
+    if (evd_xml_starts(event, "ArticleTitle") && strcmp(parser->names[event->depth - 1], "BookDocument") == 0)
+        evd_builder_add_parsed(builder, EVD_REFERENCE_TYPE, EVD_TEXT(""), EVD_TEXT("CHAP"));
+    for (size_t i = 0; builder->vocabulary == &evd_vocabulary_ebsco_xml && i < sizeof ebsco / sizeof *ebsco; i++)
+        if (evd_xml_starts(event, ebsco[i].element))
+            evd_builder_add_named(builder, evd_text_from(ebsco[i].name), evd_xml_attribute(event, ebsco[i].attribute));
+}
+
+/* Of the other publications that a record names, only its retraction is read. */
+static bool is_about_others(const struct xml_parser *parser) {
+    const struct evd_xml_event *event = &parser->event;
+    if (evd_xml_starts(event, "CommentsCorrections"))
+        return !equals(evd_xml_attribute(event, "RefType"), "RetractionIn");
+    if (evd_xml_starts(event, "aug")) return strcmp(parser->names[event->depth - 1], "artinfo") != 0;
+    return evd_xml_starts(event, "ReferenceList|refInfo");
+}
+
 static bool next_record(struct evd_references *references, struct evd_reference_row *ret_row) {
     struct xml_parser *parser = references->parser;
     struct evd_xml_event *event = &parser->event;
     while (!evd_xml_starts(event, parser->schema->records))
         if (!evd_xml_next(parser->xml, event)) return false;
     size_t depth = event->depth;
+    bool is_book = evd_xml_starts(event, "PubmedBookArticle");
     parser->names[depth][0] = '\0';
     while (evd_xml_next_in(parser->xml, depth, event)) {
-        /* These describe other publications and people. */
-        if (evd_xml_starts(event, "ReferenceList|CommentsCorrectionsList") ||
-            equals(evd_xml_attribute(event, "Type"), "editors"))
+        read_start_tag(&references->builder, parser);
+        if (is_about_others(parser))
             evd_xml_skip(parser->xml, event->depth);
         else if (event->depth > depth + 1 && evd_xml_starts(event, "style|i|b|u|sub|sup|em|p|math"))
             read_value(references, parser, event->depth - 1);
@@ -113,6 +143,7 @@ static bool next_record(struct evd_references *references, struct evd_reference_
         else if (event->kind == EVD_XML_TEXT && event->depth > depth && strip(event->text).size_bytes > 0)
             read_value(references, parser, event->depth);
     }
+    if (is_book) evd_builder_add_parsed(&references->builder, EVD_REFERENCE_TYPE, EVD_TEXT(""), EVD_TEXT("BOOK"));
     /* Exports are often a single line, so records are numbered like rows. */
     int64_t number = (int64_t)references->row_count + 1;
     *ret_row = evd_builder_finish(&references->builder, number, number);
@@ -127,6 +158,15 @@ void evd_reference_xml_open(struct evd_references *references) {
     evd_buffer_init(&parser->section, source->arena, 0);
     parser->xml = evd_xml_new(source, read_source, source);
     if (!evd_xml_next(parser->xml, &parser->event)) return;
+    /* EndNote and EBSCOhost share this root, so the first record decides. */
+    if (evd_xml_starts(&parser->event, "records")) {
+        while (!evd_xml_starts(&parser->event, "record|rec")) {
+            if (evd_xml_next(parser->xml, &parser->event)) continue;
+            evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
+                             "The XML has no records of EndNote or EBSCOhost. Export the records as RIS or CSV.");
+            return;
+        }
+    }
     for (size_t i = 0; i < sizeof schemas / sizeof *schemas; i++) {
         if (!evd_xml_starts(&parser->event, schemas[i].roots)) continue;
         parser->schema = &schemas[i];
@@ -135,8 +175,9 @@ void evd_reference_xml_open(struct evd_references *references) {
         references->builder.vocabulary = schemas[i].vocabulary;
         return;
     }
-    evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE,
-                     "The file starts with <" EVD_TEXT_FMT
-                     ">, so it is not the XML of PubMed, EndNote or ICTRP. Export the records as RIS or CSV.",
-                     EVD_TEXT_ARG(evd_table_shown(parser->event.text)));
+    evd_source_failf(
+        source, EVD_ERROR_UNREADABLE_FILE,
+        "The file starts with <" EVD_TEXT_FMT
+        ">, so it is not the XML of PubMed, EndNote, EBSCOhost or ICTRP. Export the records as RIS or CSV.",
+        EVD_TEXT_ARG(evd_table_shown(parser->event.text)));
 }

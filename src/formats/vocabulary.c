@@ -12,31 +12,32 @@ const struct evd_vocabulary evd_vocabulary_table = {{
     [EVD_REFERENCE_TITLE] =
         "title|primarytitle|articletitle|documenttitle itemtitle titleprimary papertitle studytitle "
         "titleofarticle titleofpaper titleofstudy publictitle brieftitle scientifictitle officialtitle "
-        "displayname titles dctitle ti t1 titel titre titulo titolo originaltitle",
+        "displayname titles dctitle ti t1 titel titre titulo titolo originaltitle citationtitle",
     [EVD_REFERENCE_ABSTRACT] =
         "abstract abstractnote abstracttext abstracts articleabstract notesabstract ab n2 briefsummary "
-        "summary zusammenfassung resume resumen resumo dcdescription",
+        "summary zusammenfassung resume resumen resumo dcdescription citationabstract",
     [EVD_REFERENCE_AUTHORS] =
         "authors author authornames authorname authorsprimary primaryauthors authorfullnames authorlist "
         "authorstring firstauthors authorshipsauthordisplayname au af a1 contributors creators creator "
-        "dccreator autoren autor autores auteurs auteur autori firstauthor",
+        "dccreator autoren autor autores auteurs auteur autori firstauthor citationauthors",
     [EVD_REFERENCE_YEAR] =
         "year publicationyear publishedyear yearpublished pubyear yearofpublication py yr y1 jahr annee ano "
-        "anno jaar ? publicationdate datepublished dateofpublication pubdate publishtime published coverdate "
+        "anno jaar citationpubyear citationyear ? publicationdate datepublished dateofpublication pubdate publishtime "
+        "published coverdate "
         "date issued firstposted originalpaperdate dateregistration earlyaccessdate ea",
     [EVD_REFERENCE_JOURNAL] =
         "journal journalname journaltitle journalbook sourcetitle publicationtitle publicationname "
         "periodicalfull periodical sourcetitleanthologytitle primarylocationsourcedisplayname "
         "hostvenuedisplayname pubtitle parenttitle containertitle secondarytitle publication venue jn jf so "
         "t2 jo zeitschrift revue revista source abbreviatedsourcetitle journalabbreviation periodicalabbrev "
-        "booktitle",
+        "booktitle citationjournalname citationjournaltitle",
     [EVD_REFERENCE_SUBTITLE] = "subtitle",
     [EVD_REFERENCE_CUSTOM_ID] =
         "customid ? utuniquewosid ut eid accessionnumber cochranelibrarynumber centralid trialid mainid nctnumber "
         "nctid nct isrctn eudractnumber trialnumber actrn drksid registrationnumber registrynumber registryid "
         "trialregistrationnumber studyid id",
     [EVD_REFERENCE_DOI] = "doi itemdoi articledoi digitalobjectidentifier idsdoi prismdoi dois di do doilink doiurl "
-                          "originalpaperdoi ? url link",
+                          "originalpaperdoi citationdoi doidoi ? url link",
     [EVD_REFERENCE_PMID] = "pmid pubmedid medlinepmid idspmid pubmedidentifier originalpaperpubmedid entrezuid pm ? "
                            "pubmed extra url link ut utuniquewosid",
     [EVD_REFERENCE_OPEN_ALEX_ID] = "openalexid openalex idsopenalex ? id",
@@ -44,16 +45,29 @@ const struct evd_vocabulary evd_vocabulary_table = {{
         "url urls link links articleurl documenturl studyurl externalurl sourceurls fulltextlink plink ur "
         "webaddress pdflink primarylocationlandingpageurl sourcelinkout",
     [EVD_REFERENCE_PDF_RELATIVE_PATH] = "pdfrelativepath pdfpath",
-    [EVD_REFERENCE_VOLUME] = "volume journalvolume volumenumber bibliovolume vol vl vo",
-    [EVD_REFERENCE_ISSUE] = "issue journalissue issuenumber biblioissue ip is number",
+    [EVD_REFERENCE_VOLUME] =
+        "volume journalvolume volumenumber bibliovolume vol vl vo citationjournalvolume citationvolume",
+    [EVD_REFERENCE_ISSUE] = "issue journalissue issuenumber biblioissue ip is number citationissue",
     [EVD_REFERENCE_PAGES] =
         "pages pagination pagerange pagenumbers startpage pagestart firstpage bibliofirstpage bp sp page pg",
     [EVD_REFERENCE_KEYWORDS] =
         "keywords|keyword|authorkeywords|indexkeywords|indexedkeywords|keywordsplus|manualtags|automatictags|"
-        "meshterms|ieeeterms|subjects|subjectterms|keywordsdisplayname|de|kw|mh",
+        "meshterms|ieeeterms|subjects|subjectterms|keywordsdisplayname|de|kw|mh|citationkeywords",
     [EVD_REFERENCE_END_PAGE] = "endpage pageend lastpage otherpages bibliolastpage ep",
     [EVD_REFERENCE_DATABASE] = "db database nameofdatabase databaseprovider shortdbname",
     [EVD_REFERENCE_PUBMED_NUMBER] = "ui accessionnumber an",
+    [EVD_REFERENCE_TYPE] =
+        "referencetype ? itemtype typeofreference reftype documenttype doctype publicationtype contenttype dt pt ty",
+    [EVD_REFERENCE_PUBLISHER] = "publisher publishername pu pb",
+    [EVD_REFERENCE_EDITORS] = "editors editor bookeditors",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "articlenumber artno",
+    [EVD_REFERENCE_RETRACTION] = "? retraction|retractionnature "
+                                 "documenttype|doctype|doctypes|publicationtype|publicationtypes|dt|pt|notes|extra",
+    [EVD_REFERENCE_RETRACTED_FLAG] = "isretracted|retracted",
+    [EVD_REFERENCE_SUPPLEMENT_PATHS] = "supplementpaths",
+    [EVD_REFERENCE_ATTACHMENTS] = "fileattachments|fileattachments1|fileattachments2|attachments",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "extra url|urls|link|links",
+    [EVD_REFERENCE_EMBEDDED_PMID] = "extra",
 }};
 // NOLINTEND(bugprone-suspicious-missing-comma)
 
@@ -80,12 +94,19 @@ const struct evd_vocabulary evd_vocabulary_ris = {{
     [EVD_REFERENCE_EMBASE_NUMBER] = "c5",
     [EVD_REFERENCE_OVID_NUMBER] = "id",
     [EVD_REFERENCE_NOTE] = "n1",
+    [EVD_REFERENCE_TYPE] = "ty",
+    [EVD_REFERENCE_PUBLISHER] = "pb",
+    [EVD_REFERENCE_EDITORS] = "ed ? a2 a3",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "c7",
+    [EVD_REFERENCE_RETRACTION] = "rin ? n1|m3|pt|cm",
+    [EVD_REFERENCE_ATTACHMENTS] = "l1|l4 ? ur|l2|lk",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "ur|l2|lk",
 }};
 
 const struct evd_vocabulary evd_vocabulary_medline = {{
     [EVD_REFERENCE_TITLE] = "ti bti tt",
     [EVD_REFERENCE_ABSTRACT] = "ab oab",
-    [EVD_REFERENCE_AUTHORS] = "fau au cn",
+    [EVD_REFERENCE_AUTHORS] = "fau|cn",
     [EVD_REFERENCE_YEAR] = "dp ? dep",
     [EVD_REFERENCE_JOURNAL] = "jt ta bti",
     [EVD_REFERENCE_DOI] = "? aid|lid",
@@ -95,41 +116,33 @@ const struct evd_vocabulary evd_vocabulary_medline = {{
     [EVD_REFERENCE_ISSUE] = "ip",
     [EVD_REFERENCE_PAGES] = "pg",
     [EVD_REFERENCE_KEYWORDS] = "mh|ot",
+    [EVD_REFERENCE_OTHER_AUTHORS] = "au|cn",
+    [EVD_REFERENCE_TYPE] = "pt",
+    [EVD_REFERENCE_PUBLISHER] = "pb",
+    [EVD_REFERENCE_EDITORS] = "fed ed",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "? lid",
+    [EVD_REFERENCE_RETRACTION] = "rin ? pt",
 }};
 
 const struct evd_vocabulary evd_vocabulary_wos = {{
-    [EVD_REFERENCE_TITLE] = "ti",
-    [EVD_REFERENCE_ABSTRACT] = "ab",
-    [EVD_REFERENCE_AUTHORS] = "au af ca gp",
-    [EVD_REFERENCE_YEAR] = "py ? ea pd",
-    [EVD_REFERENCE_JOURNAL] = "so ji j9",
-    [EVD_REFERENCE_CUSTOM_ID] = "? ut",
-    [EVD_REFERENCE_DOI] = "di",
-    [EVD_REFERENCE_PMID] = "pm ? ut",
-    [EVD_REFERENCE_VOLUME] = "vl",
-    [EVD_REFERENCE_ISSUE] = "is",
-    [EVD_REFERENCE_PAGES] = "bp ps",
-    [EVD_REFERENCE_KEYWORDS] = "de|id",
-    [EVD_REFERENCE_END_PAGE] = "ep",
+    [EVD_REFERENCE_TITLE] = "ti",        [EVD_REFERENCE_ABSTRACT] = "ab",         [EVD_REFERENCE_AUTHORS] = "au|ca gp",
+    [EVD_REFERENCE_YEAR] = "py ? ea pd", [EVD_REFERENCE_JOURNAL] = "so ji j9",    [EVD_REFERENCE_CUSTOM_ID] = "? ut",
+    [EVD_REFERENCE_DOI] = "di",          [EVD_REFERENCE_PMID] = "pm ? ut",        [EVD_REFERENCE_VOLUME] = "vl",
+    [EVD_REFERENCE_ISSUE] = "is",        [EVD_REFERENCE_PAGES] = "bp ps",         [EVD_REFERENCE_KEYWORDS] = "de|id",
+    [EVD_REFERENCE_END_PAGE] = "ep",     [EVD_REFERENCE_OTHER_AUTHORS] = "af|ca", [EVD_REFERENCE_TYPE] = "dt pt",
+    [EVD_REFERENCE_PUBLISHER] = "pu",    [EVD_REFERENCE_EDITORS] = "be ed",       [EVD_REFERENCE_ARTICLE_NUMBER] = "ar",
+    [EVD_REFERENCE_RETRACTION] = "? dt",
 }};
 
 const struct evd_vocabulary evd_vocabulary_endnote = {{
-    [EVD_REFERENCE_TITLE] = "t q",
-    [EVD_REFERENCE_ABSTRACT] = "x",
-    [EVD_REFERENCE_AUTHORS] = "a",
-    [EVD_REFERENCE_YEAR] = "d ? 8",
-    [EVD_REFERENCE_JOURNAL] = "j b",
-    [EVD_REFERENCE_CUSTOM_ID] = "? m",
-    [EVD_REFERENCE_DOI] = "r ? u|1|o",
-    [EVD_REFERENCE_PMID] = "? m|u|z",
-    [EVD_REFERENCE_URL] = "u",
-    [EVD_REFERENCE_VOLUME] = "v",
-    [EVD_REFERENCE_ISSUE] = "n",
-    [EVD_REFERENCE_PAGES] = "p",
-    [EVD_REFERENCE_KEYWORDS] = "k",
-    [EVD_REFERENCE_DATABASE] = "w|~",
-    [EVD_REFERENCE_PUBMED_NUMBER] = "m",
-    [EVD_REFERENCE_NOTE] = "z",
+    [EVD_REFERENCE_TITLE] = "t q",      [EVD_REFERENCE_ABSTRACT] = "x",       [EVD_REFERENCE_AUTHORS] = "a",
+    [EVD_REFERENCE_YEAR] = "d ? 8",     [EVD_REFERENCE_JOURNAL] = "j b",      [EVD_REFERENCE_CUSTOM_ID] = "? m",
+    [EVD_REFERENCE_DOI] = "r ? u|1|o",  [EVD_REFERENCE_PMID] = "? m|u|z",     [EVD_REFERENCE_URL] = "u",
+    [EVD_REFERENCE_VOLUME] = "v",       [EVD_REFERENCE_ISSUE] = "n",          [EVD_REFERENCE_PAGES] = "p",
+    [EVD_REFERENCE_KEYWORDS] = "k",     [EVD_REFERENCE_DATABASE] = "w|~",     [EVD_REFERENCE_PUBMED_NUMBER] = "m",
+    [EVD_REFERENCE_NOTE] = "z",         [EVD_REFERENCE_TYPE] = "0",           [EVD_REFERENCE_PUBLISHER] = "i",
+    [EVD_REFERENCE_EDITORS] = "? e",    [EVD_REFERENCE_RETRACTION] = "? z|9", [EVD_REFERENCE_ATTACHMENTS] = "> ? u",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "u",
 }};
 
 const struct evd_vocabulary evd_vocabulary_refworks = {{
@@ -149,6 +162,11 @@ const struct evd_vocabulary evd_vocabulary_refworks = {{
     [EVD_REFERENCE_DATABASE] = "db",
     [EVD_REFERENCE_PUBMED_NUMBER] = "an",
     [EVD_REFERENCE_NOTE] = "no",
+    [EVD_REFERENCE_TYPE] = "rt",
+    [EVD_REFERENCE_PUBLISHER] = "pb",
+    [EVD_REFERENCE_EDITORS] = "? a2",
+    [EVD_REFERENCE_RETRACTION] = "? no",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "ul|lk",
 }};
 
 /* The plain text of Ovid and of the Cochrane Library, which share most tags. */
@@ -168,6 +186,9 @@ const struct evd_vocabulary evd_vocabulary_ovid = {{
     [EVD_REFERENCE_KEYWORDS] = "ky|kw|mh|de",
     [EVD_REFERENCE_DATABASE] = "db",
     [EVD_REFERENCE_PUBMED_NUMBER] = "ui",
+    [EVD_REFERENCE_TYPE] = "pt",
+    [EVD_REFERENCE_PUBLISHER] = "pb",
+    [EVD_REFERENCE_RETRACTION] = "? cm pt",
 }};
 
 /* Ovid's spelled-out names, and the parts of its Source. */
@@ -187,6 +208,10 @@ const struct evd_vocabulary evd_vocabulary_ovid_labelled = {{
     [EVD_REFERENCE_KEYWORDS] = "meshsubjectheadings|subjectheadings|keyword|keywords|keywordheading|keyconcepts",
     [EVD_REFERENCE_DATABASE] = "database|recordowner",
     [EVD_REFERENCE_PUBMED_NUMBER] = "uniqueidentifier",
+    [EVD_REFERENCE_TYPE] = "publicationtype",
+    [EVD_REFERENCE_PUBLISHER] = "publisher",
+    [EVD_REFERENCE_EDITORS] = "editor",
+    [EVD_REFERENCE_RETRACTION] = "? comments publicationtype",
 }};
 
 const struct evd_vocabulary evd_vocabulary_csl = {{
@@ -204,6 +229,11 @@ const struct evd_vocabulary evd_vocabulary_csl = {{
     [EVD_REFERENCE_PAGES] = "page pagefirst",
     [EVD_REFERENCE_KEYWORDS] = "keyword|categories",
     [EVD_REFERENCE_NOTE] = "note",
+    [EVD_REFERENCE_TYPE] = "type",
+    [EVD_REFERENCE_PUBLISHER] = "publisher",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "articlenumber",
+    [EVD_REFERENCE_RETRACTION] = "? note|genre|updatedbytype",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "url",
 }};
 
 const struct evd_vocabulary evd_vocabulary_bibtex = {{
@@ -224,6 +254,10 @@ const struct evd_vocabulary evd_vocabulary_bibtex = {{
     [EVD_REFERENCE_DATABASE] = "eprinttype",
     [EVD_REFERENCE_PUBMED_NUMBER] = "eprint",
     [EVD_REFERENCE_NOTE] = "note",
+    [EVD_REFERENCE_PUBLISHER] = "publisher school institution",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "articlenumber artnumber articleno ? eid",
+    [EVD_REFERENCE_RETRACTION] = "? note|type|documenttype",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "url",
 }};
 
 /* An XML value is named by its parent, its element and its identifier type, if any. */
@@ -246,6 +280,12 @@ const struct evd_vocabulary evd_vocabulary_endnote_xml = {{
     [EVD_REFERENCE_SCOPUS_NUMBER] = "custom2",
     [EVD_REFERENCE_EMBASE_NUMBER] = "custom5",
     [EVD_REFERENCE_NOTE] = "notes",
+    [EVD_REFERENCE_PUBLISHER] = "publisher",
+    [EVD_REFERENCE_EDITORS] = "? secondaryauthorsauthor tertiaryauthorsauthor",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "custom7",
+    [EVD_REFERENCE_RETRACTION] = "? notes|worktype",
+    [EVD_REFERENCE_ATTACHMENTS] = "pdfurlsurl ? relatedurlsurl|texturlsurl",
+    [EVD_REFERENCE_EMBEDDED_DOI] = "relatedurlsurl|weburlsurl",
 }};
 
 const struct evd_vocabulary evd_vocabulary_pubmed_xml = {{
@@ -262,6 +302,32 @@ const struct evd_vocabulary evd_vocabulary_pubmed_xml = {{
     [EVD_REFERENCE_KEYWORDS] = "keywordlistkeyword|meshheadingdescriptorname",
     [EVD_REFERENCE_END_PAGE] = "paginationendpage",
     [EVD_REFERENCE_GIVEN_NAME] = "authorforename",
+    [EVD_REFERENCE_TYPE] = "publicationtypelistpublicationtype",
+    [EVD_REFERENCE_PUBLISHER] = "publisherpublishername",
+    [EVD_REFERENCE_EDITORS] = "editorlastname|editorcollectivename",
+    [EVD_REFERENCE_EDITOR_GIVEN_NAME] = "editorforename",
+    [EVD_REFERENCE_ARTICLE_NUMBER] = "? articleelocationidpii",
+    [EVD_REFERENCE_RETRACTION] = "commentscorrectionsrefsource ? publicationtypelistpublicationtype",
+}};
+
+const struct evd_vocabulary evd_vocabulary_ebsco_xml = {{
+    [EVD_REFERENCE_TITLE] = "tigatl bkinfobtl",
+    [EVD_REFERENCE_ABSTRACT] = "artinfoab",
+    [EVD_REFERENCE_AUTHORS] = "augau",
+    [EVD_REFERENCE_YEAR] = "dtyear ? pubinfodt",
+    [EVD_REFERENCE_JOURNAL] = "jinfojtl bkinfobtl",
+    [EVD_REFERENCE_DOI] = "artinfouidoi ? artinfoui",
+    [EVD_REFERENCE_PMID] = "artinfouipmid ? artinfoui",
+    [EVD_REFERENCE_URL] = "plinkurl",
+    [EVD_REFERENCE_VOLUME] = "pubinfovid",
+    [EVD_REFERENCE_ISSUE] = "pubinfoiid",
+    [EVD_REFERENCE_PAGES] = "artinfopages artinfoppf",
+    [EVD_REFERENCE_KEYWORDS] = "sugsubj|artinfosu|artinfokeyword",
+    [EVD_REFERENCE_DATABASE] = "shortdbname",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "uiterm",
+    [EVD_REFERENCE_TYPE] = "artinfodoctype artinfopubtype",
+    [EVD_REFERENCE_PUBLISHER] = "pubinfopub",
+    [EVD_REFERENCE_RETRACTION] = "? artinfodoctype",
 }};
 
 /* A registry's record has no abstract, so the fields that screening needs stand in for one. */
@@ -289,9 +355,32 @@ static struct evd_text fold(struct evd_text name, char key[KEY_BYTES]) {
     for (utf8proc_ssize_t i = 0; i < count && count <= KEY_BYTES; i++) {
         char c = (char)points[i];
         if (points[i] > 0x7F) return EVD_TEXT("");
-        if (is_letter(c) || is_digit(c) || c == '~') key[size++] = c; /* EndNote has a tag %~ */
+        if (is_letter(c) || is_digit(c) || c == '~' || (c == '>' && equals(name, "%>")))
+            key[size++] = c; /* EndNote's %~ and %> */
     }
     return (struct evd_text){key, size};
+}
+
+/* The headings of Chinese databases. CNKI puts an English word first, which may mislead: `PageCount-页码`. */
+static struct evd_text in_english(struct evd_text name) {
+    static const char *const headings[][2] = {{"题名|篇名|标题|题目", "titles"},
+                                              {"作者", "creators"},
+                                              {"文献来源|刊名", "source"},
+                                              {"摘要", "summary"},
+                                              {"年|年份", "yr"},
+                                              {"发表时间", "date"},
+                                              {"卷", "vol"},
+                                              {"期", "ip"},
+                                              {"页码", "pg"},
+                                              {"关键词", "keywords"},
+                                              {"网址", "link"},
+                                              {"来源库", "itemtype"}};
+    struct evd_text chinese = strip(name);
+    chinese = tail(chinese, span_letters(chinese));
+    chinese = tail(chinese, span(chinese, " -_"));
+    for (size_t i = 0; (uint8_t)char_at(chinese, 0) > 0x7F && i < sizeof headings / sizeof *headings; i++)
+        if (is_listed(chinese, headings[i][0])) return evd_text_from(headings[i][1]);
+    return name;
 }
 
 static uint8_t rank_in(const char *names, struct evd_text key) {
@@ -308,7 +397,7 @@ static uint8_t rank_in(const char *names, struct evd_text key) {
 void evd_vocabulary_rank(const struct evd_vocabulary *vocabulary, struct evd_text name,
                          uint8_t ret_ranks[EVD_REFERENCE_SLOTS]) {
     char bytes[KEY_BYTES];
-    struct evd_text key = fold(name, bytes);
+    struct evd_text key = fold(in_english(name), bytes);
     memset(ret_ranks, EVD_RANK_NONE, EVD_REFERENCE_SLOTS);
     for (size_t i = 0; i < EVD_REFERENCE_SLOTS && key.size_bytes > 0; i++)
         if (vocabulary->names[i] != NULL) ret_ranks[i] = rank_in(vocabulary->names[i], key);

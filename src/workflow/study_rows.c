@@ -19,6 +19,14 @@ static void want_former_fingerprints(struct evd_call *call, struct evd_incoming_
     evd_uuid *ids = row->keys.former_fingerprints;
     struct evd_study study = {.year = 0};
     evd_study_set_fields(&study, row->citation.record, EVD_FIELDS_ALL);
+    if (source->revised_fields != 0) {
+        struct evd_study_row unrevised = {.title = source->unrevised_title,
+                                          .pdf_relative_path = source->unrevised_path};
+        evd_study_set_fields(&study, &unrevised, (unsigned)source->revised_fields);
+        unrevised = evd_study_row_of(&study);
+        ids[EVD_UNREVISED_READING] = evd_study_row_fingerprint(&unrevised, call->ids.project, EVD_FIELDS_ALL);
+        ids[EVD_UNREVISED_VARIANT] = evd_fingerprint_variant(ids[EVD_UNREVISED_READING], source->digest);
+    }
     if (evd_is_registry_number(study.custom_id)) study.custom_id = (struct evd_text){0};
     if (source->former != NULL) evd_study_set_fields(&study, source->former, evd_study_row_fields(source->former));
     const struct evd_study_row former = evd_study_row_of(&study);
@@ -205,6 +213,7 @@ static void write_fingerprint(struct evd_call *call, struct evd_uuid_map *pendin
 static void write_study(struct evd_study_rows *rows, const struct evd_incoming_row *row, struct evd_study *study) {
     const struct evd_study *stored = row->stored;
     evd_identities_move(&rows->identities, stored, study);
+    if (stored != NULL) evd_study_note_extension(study, stored, rows->call->now_ms);
     if (stored == NULL) {
         evd_study_insert(rows->call, rows->workflow, study);
     } else if (row->recall != NULL) {

@@ -7,6 +7,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/date.h"
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/formats/csv_write.h"
 #include "evidenced/formats/number_format.h"
 #include "evidenced/formats/references.h"
@@ -99,6 +100,8 @@ static void take_row(struct reading *reading, const struct evd_reference_options
     EXPECT(number.size_bytes > 0 && evd_text_is_utf8(evd_date_read(row->study.title, &scratch)));
     evd_arena_done(&scratch);
     EXPECT(evd_text_is_utf8(evd_screening_notes_covidence_reason(row->notes)));
+    for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
+        EXPECT(evd_text_is_utf8(evd_study_row_text(&row->study, i)));
     texts_of(&row->study, texts);
     for (size_t i = 0; i < TEXTS; i++)
         expect_text(texts[i]);

@@ -7,7 +7,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/dictionary.h"
 
-enum { EVD_REFERENCE_COLUMNS = 17 }; /* studyId, the fields of study_row, labels */
+enum { EVD_REFERENCE_COLUMNS = 17 }; /* studyId, the fields of study_row up to keywords, labels */
 
 const char *evd_reference_column_name(size_t column);
 

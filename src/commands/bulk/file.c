@@ -8,7 +8,7 @@
 #include <ctype.h>
 
 /* The study's fields come first. */
-enum { YEAR = EVD_STUDY_TEXTS, STUDY_ID, STAGE_ID, REVIEWER_ID, DECISION, REASON, COLUMNS };
+enum { YEAR = EVD_STUDY_YEAR, STUDY_ID = EVD_STUDY_FIELDS, STAGE_ID, REVIEWER_ID, DECISION, REASON, COLUMNS };
 
 static const char *column_name(size_t column) {
     static const char *const others[] = {"studyId", "stageId", "reviewerId", "decision", "reason"};
@@ -167,8 +167,8 @@ static void parse_row(struct parser *parser) {
     struct evd_study_patch *patch = parser->row->patch;
     /* Planning checks free text, where a study may hold such a value already. */
     for (size_t column = 0; column < COLUMNS; column++)
-        if ((column < EVD_STUDY_IDENTIFIERS || column >= YEAR) && strcmp(column_name(column), "customId") != 0 &&
-            evd_spreadsheet_is_error(parser->cells[column].text))
+        if ((column < EVD_STUDY_IDENTIFIERS || column == YEAR || column >= STUDY_ID) &&
+            strcmp(column_name(column), "customId") != 0 && evd_spreadsheet_is_error(parser->cells[column].text))
             reject(parser, column, EVD_ERROR_SPREADSHEET_ERROR);
     parser->row->study = parse_id(parser, STUDY_ID);
     for (size_t column = 0; column < EVD_STUDY_FIELDS; column++) {

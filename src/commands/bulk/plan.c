@@ -228,10 +228,10 @@ static struct evd_bulk_problem *keep_edits(const struct evd_study *study, struct
     struct evd_buffer unescaped;
     evd_buffer_init(&unescaped, arena, 0);
     patch->fields = evd_study_patch_edited_fields(study, patch);
-    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++) {
+    for (size_t i = 0; i < EVD_STUDY_FIELDS; i++) {
         struct evd_text text = evd_study_row_text(patch->values, i);
         enum evd_error_code code;
-        if ((patch->fields & 1U << i) == 0) continue;
+        if (i == EVD_STUDY_YEAR || (patch->fields & 1U << i) == 0) continue;
         /* A CSV export that was saved as a workbook still has its formula escapes. */
         if (evd_text_equal(evd_csv_unescape(text, &unescaped), evd_study_row_text(&stored, i)))
             patch->fields &= ~(1U << i);

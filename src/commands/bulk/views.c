@@ -7,7 +7,7 @@
 #include "evidenced/records/json.h"
 
 static struct evd_text field_text(struct evd_arena *arena, const struct evd_study_row *values, size_t field) {
-    if (field < EVD_STUDY_TEXTS) return evd_study_row_text(values, field);
+    if (field != EVD_STUDY_YEAR) return evd_study_row_text(values, field);
     return values->year == 0 ? ((struct evd_text){0}) : evd_text_print(arena, "%lld", (long long)values->year);
 }
 

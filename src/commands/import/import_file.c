@@ -124,9 +124,10 @@ static size_t text_bytes(struct evd_text text) {
 
 static size_t row_bytes(const struct evd_reference_row *row) {
     size_t bytes = ROW_BYTES + text_bytes(row->refusal.message) + text_bytes(row->refusal.name);
-    for (size_t i = 0; i < EVD_STUDY_TEXTS && row->source.former != NULL; i++)
+    bytes += text_bytes(row->source.unrevised_title) + text_bytes(row->source.unrevised_path);
+    for (size_t i = 0; i < EVD_STUDY_FIELDS && row->source.former != NULL; i++)
         bytes += text_bytes(evd_study_row_text(row->source.former, i));
-    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++)
+    for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
         bytes += text_bytes(evd_study_row_text(&row->study, i));
     for (size_t i = 0; i < row->label_count; i++)
         bytes += LABEL_BYTES + row->labels[i].name.size_bytes + row->labels[i].value.size_bytes;

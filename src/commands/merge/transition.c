@@ -249,6 +249,7 @@ static void fill_primary(struct evd_call *call, struct evd_transition *transitio
     merge->is_primary_assessed = is_assessed(update->workflow, splits ? update->study : update->before);
     merge->is_duplicate_assessed = is_assessed(update->workflow, merge->duplicate);
     merge->primary->metadata_seq += evd_merge_fill(merge);
+    evd_study_note_extension(merge->primary, update->before, call->now_ms);
 }
 
 /* A holder says which study it is merged into, so that an identifier that both hold still names one study. */

@@ -27,7 +27,7 @@ static void correct_read(struct evd_call *call) {
     struct correct_study *state = EVD_CALL_STATE(call, correct_study);
     struct evd_study_row set = *request->set;
     state->given = evd_study_row_fields(&set);
-    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++)
+    for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
         if (evd_study_row_text(&set, i).bytes != NULL) state->given |= 1U << i;
     state->malformed = evd_study_row_normalise(&set, evd_call_arena(call));
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
@@ -62,7 +62,7 @@ static void check_clear(struct evd_call *call, struct correct_study *state) {
 static void check_texts(struct evd_call *call, struct correct_study *state) {
     const struct evd_correct_study_request *request = call->request;
     unsigned blank = state->given & ~evd_study_row_fields(request->set);
-    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++)
+    for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
         if (blank & 1U << i) (void)note(call, state, i, EVD_ERROR_BLANK_VALUE);
 }
 

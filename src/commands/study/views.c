@@ -6,6 +6,7 @@
 #include "commands/support.h"
 #include "commands/tag/show.h"
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/sessions/standing.h"
@@ -152,6 +153,13 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
                                   .issue = study->issue,
                                   .pages = study->pages,
                                   .keywords = study->keywords,
+                                  .reference_type = study->reference_type,
+                                  .publisher = study->publisher,
+                                  .editors = study->editors,
+                                  .article_number = study->article_number,
+                                  .retraction = study->retraction,
+                                  .supplement_paths = study->supplement_paths,
+                                  .is_retracted = evd_study_is_retracted(study),
                                   .metadata_version = study->metadata_seq};
     view.aliases = study->aliases;
     if (study->removed != NULL) {

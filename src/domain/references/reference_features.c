@@ -171,7 +171,7 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
     if (find_any(kept, WORDS("erratum: ")) == 0) kept = after(kept, strlen("erratum: "));
     features->notices = notices_of(whole) | (citation < title.size_bytes ? ERRATUM : 0);
     features->part = part_of(whole);
-    features->title = kept.size_bytes == title.size_bytes ? whole : evd_title_key(kept, arena);
+    features->title = evd_title_unretracted(kept.size_bytes == title.size_bytes ? whole : evd_title_key(kept, arena));
     features->signs = evd_title_signs(kept, arena);
     features->is_heading =
         whole.size_bytes < HEADING_BYTES &&

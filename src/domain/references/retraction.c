@@ -1,5 +1,9 @@
 #include "evidenced/domain/references/retraction.h"
 
+#include "evidenced/domain/references/study_fields.h"
+
+#include <string.h>
+
 static bool starts_with_any(struct evd_text text, const char *const *marks) {
     for (; *marks != NULL; marks++) {
         struct evd_text mark = evd_text_from(*marks);
@@ -10,20 +14,48 @@ static bool starts_with_any(struct evd_text text, const char *const *marks) {
     return false;
 }
 
+/* Every mark starts with a bracket or an R. */
 static bool contains_any(struct evd_text text, const char *const *marks) {
     for (size_t at = 0; at < text.size_bytes; at++)
-        if (starts_with_any((struct evd_text){text.bytes + at, text.size_bytes - at}, marks)) return true;
+        if (strchr("[(Rr", text.bytes[at]) != NULL &&
+            starts_with_any((struct evd_text){text.bytes + at, text.size_bytes - at}, marks))
+            return true;
     return false;
 }
 
 bool evd_reference_is_retracted(const struct evd_study_row *reference) {
     static const char *const prefixes[] = {
-        "retracted:",  "retracted :",     "retracted article:", "retracted chapter:",   "withdrawn:",
-        "retraction:", "retraction note", "retraction notice",  "notice of retraction", NULL};
+        "retracted:",   "retracted :",          "retracted article:",  "retracted chapter:",      "withdrawn:",
+        "retraction:",  "retraction note",      "retraction notice",   "notice of retraction",    "retracted - ",
+        "retracted – ", "retracted article - ", "[retracted article]", "statement of retraction", NULL};
     static const char *const notes[] = {
         "[retracted]",        "(retracted)", "(retracted article", "[retracted in", "[retraction in",
         "(retraction of vol", NULL};
     static const char *const keywords[] = {"retracted publication", "retracted article", NULL};
-    return starts_with_any(evd_text_trim(reference->title), prefixes) || contains_any(reference->title, notes) ||
+    return evd_text_trim(reference->retraction).size_bytes > 0 ||
+           starts_with_any(evd_text_trim(reference->title), prefixes) || contains_any(reference->title, notes) ||
            contains_any(reference->keywords, keywords);
+}
+
+bool evd_study_is_retracted(const struct evd_study *study) {
+    const struct evd_study_row row = evd_study_row_of(study);
+    return evd_reference_is_retracted(&row);
+}
+
+struct evd_text evd_retraction_in_note(struct evd_text note) {
+    static const char *const citing[] = {"retraction in:", "retraction in (rin)",
+                                         "retracted in:", "retraction of:", NULL};
+    static const char *const types[] = {"Retracted Publication", "Retraction of Publication", "Retraction Notice"};
+    static const char *const whole[] = {"retracted", "retracted article", "retraction"};
+    for (size_t i = 0; i < sizeof whole / sizeof *whole; i++)
+        if (evd_text_equal_ignoring_case(note, evd_text_from(whole[i]))) return note;
+    for (size_t at = 0; at < note.size_bytes; at++) {
+        struct evd_text rest = {note.bytes + at, note.size_bytes - at};
+        /* Databases capitalise these; a reviewer's remark about "a retracted publication" does not. */
+        if (note.bytes[at] != 'R' && at > 0) continue;
+        if (starts_with_any(rest, citing)) return rest;
+        for (size_t i = 0; i < sizeof types / sizeof *types; i++)
+            if (starts_with_any(rest, (const char *const[]){types[i], NULL})) return evd_text_from(types[i]);
+    }
+    return EVD_TEXT("");
 }

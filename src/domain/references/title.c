@@ -243,7 +243,17 @@ static bool starts_with_title(struct evd_text whole, struct evd_text part, bool 
     return whole.size_bytes == 0 || (is_main_title && whole.bytes[0] == ':');
 }
 
+struct evd_text evd_title_unretracted(struct evd_text key) {
+    static const char *const marks[] = {"retracted:", "retracted article:", "retracted chapter:"};
+    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
+        if (key.size_bytes > strlen(marks[i]) && evd_text_starts_with(key, evd_text_from(marks[i])))
+            return skip(key, strlen(marks[i]));
+    return key;
+}
+
 static bool contains_title(struct evd_text whole, struct evd_text part, bool is_strict) {
+    whole = evd_title_unretracted(whole);
+    part = evd_title_unretracted(part);
     if (starts_with_title(whole, part, is_strict)) return true;
     const char *colon = part.size_bytes < MAIN_TITLE_BYTES ? NULL : memchr(whole.bytes, ':', whole.size_bytes);
     return colon != NULL && starts_with_title(skip(whole, (size_t)(colon - whole.bytes)), part, is_strict);
@@ -260,7 +270,9 @@ static unsigned related_work_words(struct evd_text key) {
         struct evd_text word = first_word(key);
         key = skip(key, word.size_bytes);
         bool is_prefix = evd_text_equal(word, EVD_TEXT("re")) && !evd_text_starts_with(key, EVD_TEXT(":"));
-        for (size_t i = 0; i < sizeof words / sizeof *words && !is_prefix; i++)
+        /* "[Retraction in …]" follows the original's title too. */
+        bool is_note = evd_text_equal(word, EVD_TEXT("retraction")) && evd_text_starts_with(key, EVD_TEXT(" in "));
+        for (size_t i = 0; i < sizeof words / sizeof *words && !is_prefix && !is_note; i++)
             if (evd_text_equal(word, evd_text_from(words[i]))) found |= 1U << i;
         key = skip_separator(key);
     }

@@ -7,9 +7,10 @@
 #include "evidenced/domain/studies/file.h"
 
 #include <ctype.h>
+#include <utf8proc.h>
 
 /* Ascending. A path adds its number of components to BY_PATH. */
-enum strength { BY_DOI_OR_TITLE = 1, BY_DOI_AND_TITLE, BY_FIRST_WORD, BY_NAME, BY_PATH };
+enum strength { BY_DOI_OR_TITLE = 1, BY_DOI_AND_TITLE, BY_FIRST_WORD, BY_CITATION, BY_NAME, BY_PATH };
 
 enum { MIN_TITLE_BYTES = 20, MIN_DOI_SUFFIX_BYTES = 8, MIN_PMID_DIGITS = 7, MAX_PMID_DIGITS = 8, MARKER_WORDS = 3 };
 
@@ -17,7 +18,10 @@ struct clue {
     struct evd_file_match *file;
     enum evd_file_match_basis basis;
     size_t strength;
-    bool is_mention; /* counts only beside a match of the name's first word */
+    bool is_mention;               /* counts only beside a match of the name's first word */
+    struct evd_text author, title; /* keys of words in the name that must fit the study */
+    bool has_year;                 /* after `author`, which therefore is a name */
+    bool is_report;                /* whatever the last words of the name suggest, since they are the title's */
     struct clue *next;
 };
 
@@ -34,8 +38,22 @@ static bool is_number(struct evd_text text) {
     return evd_text_to_u64(text, &number);
 }
 
+/* Decomposed and case-folded, since macOS and Windows store `ü` differently. ASCII and invalid text stay as they are.
+ */
+static struct evd_text decomposed(struct evd_text text, struct evd_arena *arena) {
+    const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD; // NOLINT(*EnumCast*)
+    const uint8_t *bytes = (const uint8_t *)text.bytes;
+    if (evd_text_length(text) == text.size_bytes) return text;
+    utf8proc_ssize_t count = utf8proc_decompose(bytes, (utf8proc_ssize_t)text.size_bytes, NULL, 0, options);
+    if (count <= 0) return text;
+    utf8proc_int32_t *points = EVD_NEW_ARRAY(arena, utf8proc_int32_t, (size_t)count + 1);
+    count = utf8proc_decompose(bytes, (utf8proc_ssize_t)text.size_bytes, points, count, options);
+    return (struct evd_text){(const char *)points, (size_t)utf8proc_reencode(points, count, options)};
+}
+
 /* Lower case, with one `-` for each run of punctuation: a file name cannot hold every character of an identifier. */
 static struct evd_text key_of(struct evd_text text, struct evd_arena *arena) {
+    text = decomposed(text, arena);
     char *key = evd_arena_alloc(arena, text.size_bytes + 1);
     size_t size_bytes = 0;
     for (size_t i = 0; i < text.size_bytes; i++) {
@@ -53,6 +71,7 @@ static struct evd_text key_of(struct evd_text text, struct evd_arena *arena) {
 /* Lower case, with `/` before every component, and without `.` components. */
 static struct evd_text path_key_of(struct evd_text path, struct evd_arena *arena) {
     struct evd_buffer key;
+    path = decomposed(path, arena);
     evd_buffer_init(&key, arena, path.size_bytes + 2);
     for (size_t start = 0, end = 0; start < path.size_bytes; start = ++end) {
         while (end < path.size_bytes && path.bytes[end] != '/' && path.bytes[end] != '\\')
@@ -75,14 +94,14 @@ static size_t shared_components(struct evd_text a, struct evd_text b) {
     return count;
 }
 
-/* Without spaces, which text extraction adds and drops. Empty for a short title, such as "Editorial". */
+/* Without spaces, which text extraction adds and drops. */
 static struct evd_text title_key_of(struct evd_text title, struct evd_arena *arena) {
     struct evd_text words = evd_title_key(title, arena);
     char *key = evd_arena_alloc(arena, words.size_bytes + 1);
     size_t size_bytes = 0;
     for (size_t i = 0; i < words.size_bytes; i++)
         if (words.bytes[i] != ' ' && words.bytes[i] != ':') key[size_bytes++] = words.bytes[i];
-    return (struct evd_text){key, size_bytes < MIN_TITLE_BYTES ? 0 : size_bytes};
+    return (struct evd_text){key, size_bytes};
 }
 
 /* Without the extension, and without the ` (1)` of a repeated download. An extension begins with a letter. */
@@ -99,12 +118,45 @@ static struct evd_text stem_of(struct evd_text name) {
 }
 
 static bool is_supplement_marker(struct evd_text word) {
-    static const char *const markers[] = {"supp",     "suppl", "supplement", "supplementary", "supplemental",
-                                          "appendix", "mmc",   "esm",        "moesm"};
+    static const char *const markers[] = {"supp", "suppl", "supplement", "supplementary", "supplemental", "appendix",
+                                          "mmc",  "esm",   "moesm",      "appendices",    "eappendix"};
     while (word.size_bytes > 0 && isdigit((uint8_t)word.bytes[word.size_bytes - 1]))
         word.size_bytes--;
     for (size_t i = 0; i < sizeof markers / sizeof *markers; i++)
         if (evd_text_equal_ignoring_case(word, evd_text_from(markers[i]))) return true;
+    return false;
+}
+
+static bool contains(struct evd_text text, struct evd_text part) {
+    for (size_t at = 0; at + part.size_bytes <= text.size_bytes; at++)
+        if (evd_text_equal_ignoring_case(slice(text, at, at + part.size_bytes), part)) return true;
+    return false;
+}
+
+/* Takes the next word off the text; empty at its end. */
+static struct evd_text take_word(struct evd_text *text) {
+    size_t start = 0;
+    if (text->size_bytes == 0) return EVD_TEXT("");
+    while (start < text->size_bytes && !is_word_byte(text->bytes[start]))
+        start++;
+    size_t end = start;
+    while (end < text->size_bytes && is_word_byte(text->bytes[end]))
+        end++;
+    struct evd_text word = slice(*text, start, end);
+    *text = slice(*text, end, text->size_bytes);
+    return word;
+}
+
+static bool has_word(struct evd_text text, struct evd_text wanted) {
+    for (struct evd_text word; (word = take_word(&text)).size_bytes > 0;)
+        if (evd_text_equal_ignoring_case(word, wanted)) return true;
+    return false;
+}
+
+bool evd_file_name_marks_supplement(struct evd_text name, struct evd_text title) {
+    const struct evd_text others = EVD_TEXT("supporting additional protocol annex checklist sup s001 s002 s003");
+    for (struct evd_text word; (word = take_word(&name)).size_bytes > 0;)
+        if ((is_supplement_marker(word) || has_word(others, word)) && !contains(title, word)) return true;
     return false;
 }
 
@@ -167,6 +219,48 @@ static bool may_be_year(struct evd_text word) {
     return evd_text_to_u64(word, &year) && year >= 1900 && year <= 2099;
 }
 
+/* The words after a leading number must fit its study, unless they are other ids or only say what the file is. */
+static void require_fit(struct evd_file_matcher *matcher, struct clue *clue, struct evd_text rest) {
+    const struct evd_text neutral = EVD_TEXT("and full text fulltext paper article main report final copy pdf");
+    struct evd_text words = rest, word;
+    do
+        word = take_word(&words);
+    while (word.size_bytes > 0 &&
+           (word.size_bytes == 1 || isdigit((uint8_t)word.bytes[word.size_bytes - 1]) || has_word(neutral, word)));
+    if (word.size_bytes == 0) return;
+    clue->author = evd_title_key(word, matcher->clues.arena);
+    clue->title = title_key_of(rest, matcher->clues.arena);
+    clue->has_year = may_be_year(take_word(&words));
+    matcher->has_titles = true;
+}
+
+static struct evd_text citation_key(int64_t year, struct evd_text title_key, struct evd_arena *arena) {
+    enum { START_BYTES = 12 };
+    if (title_key.size_bytes == 0) return title_key;
+    return evd_text_print(arena, "%lld " EVD_TEXT_FMT, (long long)year,
+                          EVD_TEXT_ARG(evd_text_cut(title_key, START_BYTES)));
+}
+
+/* `Lund et al. - 2020 - Walking after hip sur`, with any separators. */
+static void add_citation(struct evd_file_matcher *matcher, struct evd_file_match *file, struct evd_text stem,
+                         bool is_report) {
+    struct evd_arena *arena = matcher->clues.arena;
+    struct evd_text author = take_word(&stem), word;
+    int64_t year;
+    do
+        word = take_word(&stem);
+    while (word.size_bytes > 0 && !may_be_year(word));
+    if (!evd_text_to_i64(word, &year)) return;
+    const struct clue clue = {.file = file,
+                              .basis = EVD_FILE_BY_NAME,
+                              .strength = BY_CITATION,
+                              .author = evd_title_key(author, arena),
+                              .title = title_key_of(stem, arena),
+                              .is_report = is_report};
+    add_clue(matcher, "citation", citation_key(year, clue.title, arena), clue);
+    matcher->has_titles |= clue.title.size_bytes > 0;
+}
+
 /* Each word may be a custom id, except a year, as in `2019 Smith`, and a number in the text, as in `12 Doe 6 weeks`. */
 static void add_custom_ids(struct evd_file_matcher *matcher, struct evd_file_match *file, struct evd_text stem) {
     bool is_in_text = false;
@@ -175,9 +269,11 @@ static void add_custom_ids(struct evd_file_matcher *matcher, struct evd_file_mat
             end++;
         struct evd_text word = slice(stem, start, end), key = key_of(word, matcher->clues.arena);
         if (may_be_year(start == 0 ? word : key) || (is_in_text && is_number(key))) continue;
-        add_clue(
-            matcher, "customId", key,
-            (struct clue){.file = file, .basis = EVD_FILE_BY_NAME, .strength = BY_FIRST_WORD, .is_mention = start > 0});
+        struct clue clue = {
+            .file = file, .basis = EVD_FILE_BY_NAME, .strength = BY_FIRST_WORD, .is_mention = start > 0};
+        if (start == 0 && is_number(key) && word.bytes[0] != '#')
+            require_fit(matcher, &clue, slice(stem, end, stem.size_bytes));
+        add_clue(matcher, "customId", key, clue);
         is_in_text |= start > 0 && key.size_bytes > 0 && !is_number(key) && !evd_text_equal(key, EVD_TEXT("and"));
     }
 }
@@ -194,6 +290,8 @@ static void add_name(struct evd_file_matcher *matcher, struct evd_file_match *fi
     if (key.size_bytes >= MIN_DOI_SUFFIX_BYTES) add_clue(matcher, "doiSuffix", key, by_name);
     add_words(matcher, unmarked, by_name);
     add_custom_ids(matcher, file, unmarked);
+    add_citation(matcher, file, stem, evd_file_name_is_pdf(name));
+    if (unmarked.size_bytes < stem.size_bytes) add_citation(matcher, file, unmarked, false);
 }
 
 void evd_file_matcher_init(struct evd_file_matcher *matcher, struct evd_file_match *files, size_t count,
@@ -203,6 +301,7 @@ void evd_file_matcher_init(struct evd_file_matcher *matcher, struct evd_file_mat
     for (struct evd_file_match *file = files; file < files + count; file++) {
         file->path_key = path_key_of(file->path, arena);
         file->title_key = title_key_of(file->title, arena);
+        if (file->title_key.size_bytes < MIN_TITLE_BYTES) file->title_key = EVD_TEXT(""); /* such as "Editorial" */
         matcher->has_titles |= file->title_key.size_bytes > 0;
         add_clue(matcher, "path", evd_file_name_of(file->path_key, arena),
                  (struct clue){.file = file, .basis = EVD_FILE_BY_PATH});
@@ -217,14 +316,28 @@ void evd_file_matcher_init(struct evd_file_matcher *matcher, struct evd_file_mat
 struct offer {
     const struct evd_file_matcher *matcher;
     evd_uuid target;
-    struct evd_text path_key, title_key;
+    struct evd_text path_key, title_key, authors;
+    enum evd_file_kind path_kind;
+    struct evd_arena *scratch;
 };
+
+static bool has_author(const struct offer *offer, const struct clue *clue) {
+    struct evd_text name = clue->author;
+    return has_word(evd_title_key(offer->authors, offer->scratch), take_word(&name));
+}
+
+static bool fits_words(const struct offer *offer, const struct clue *clue) {
+    bool starts_title = evd_text_starts_with(offer->title_key, clue->title);
+    if (clue->strength == BY_CITATION) return starts_title && has_author(offer, clue);
+    return starts_title || (offer->authors.size_bytes == 0 ? clue->has_year : has_author(offer, clue));
+}
 
 static size_t strength_of(const struct offer *offer, const struct clue *clue) {
     if (clue->basis == EVD_FILE_BY_PATH) {
         size_t components = shared_components(clue->file->path_key, offer->path_key);
         return components == 0 ? 0 : BY_PATH + components;
     }
+    if (clue->title.size_bytes > 0 && !fits_words(offer, clue)) return 0;
     bool has_title = offer->title_key.size_bytes > 0 && evd_text_equal(clue->file->title_key, offer->title_key);
     return clue->basis == EVD_FILE_BY_DOI && has_title ? BY_DOI_AND_TITLE : clue->strength;
 }
@@ -242,9 +355,10 @@ static void add_candidate(const struct offer *offer, const struct clue *clue) {
     if (strength > file->strength && !clue->is_mention) {
         file->strength = strength;
         file->basis = clue->basis;
-        if (clue->basis == EVD_FILE_BY_PATH) file->kind = EVD_FILE_REPORT;
+        if (clue->basis == EVD_FILE_BY_PATH) file->kind = offer->path_kind;
         file->study_count = 0;
     }
+    if (clue->is_report) file->kind = EVD_FILE_REPORT;
     if (clue->is_mention)
         add_once(file->mentioned, &file->mentioned_count, offer->target);
     else
@@ -260,17 +374,30 @@ static void offer_key(const struct offer *offer, const char *kind, struct evd_te
         add_candidate(offer, clue);
 }
 
+static void offer_paths(struct offer offer, struct evd_text lines, enum evd_file_kind kind) {
+    offer.path_kind = kind;
+    for (size_t start = 0, end = 0; start < lines.size_bytes; start = ++end) {
+        while (end < lines.size_bytes && lines.bytes[end] != '\n')
+            end++;
+        offer.path_key = path_key_of(evd_text_trim(slice(lines, start, end)), offer.scratch);
+        offer_key(&offer, "path", evd_file_name_of(offer.path_key, offer.scratch));
+    }
+}
+
 void evd_file_matcher_offer(const struct evd_file_matcher *matcher, const struct evd_study *study, evd_uuid target,
                             struct evd_arena *scratch) {
     const struct offer offer = {.matcher = matcher,
                                 .target = target,
-                                .path_key = path_key_of(study->pdf_relative_path, scratch),
+                                .authors = study->authors,
+                                .scratch = scratch,
                                 .title_key = title_key_of(matcher->has_titles ? study->title : EVD_TEXT(""), scratch)};
     struct evd_text doi = evd_doi_repaired(study->doi, scratch);
     const char *slash = doi.size_bytes == 0 ? NULL : memchr(doi.bytes, '/', doi.size_bytes);
     char id[EVD_UUID_TEXT_BYTES + 1];
     evd_uuid_format(study->base.id, id);
-    offer_key(&offer, "path", evd_file_name_of(offer.path_key, scratch));
+    offer_paths(offer, study->pdf_relative_path, EVD_FILE_REPORT);
+    offer_paths(offer, study->supplement_paths, EVD_FILE_SUPPLEMENT);
+    offer_key(&offer, "citation", citation_key(study->year, offer.title_key, scratch));
     offer_key(&offer, "id", evd_text_from(id));
     offer_key(&offer, "customId", key_of(study->custom_id, scratch));
     offer_key(&offer, "pmid", study->pmid);

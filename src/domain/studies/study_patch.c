@@ -166,8 +166,9 @@ static bool equal_without_returns(struct evd_text a, struct evd_text b) {
 unsigned evd_study_patch_edited_fields(const struct evd_study *study, const struct evd_study_patch *patch) {
     struct evd_study_row row = evd_study_row_of(study);
     unsigned fields = (unsigned)patch->fields;
-    for (size_t i = 0; i < EVD_STUDY_TEXTS; i++)
-        if (equal_without_returns(evd_study_row_text(&row, i), evd_study_row_text(patch->values, i)))
+    for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
+        if (i != EVD_STUDY_YEAR &&
+            equal_without_returns(evd_study_row_text(&row, i), evd_study_row_text(patch->values, i)))
             fields &= ~(1U << i);
     return fields;
 }

@@ -66,7 +66,8 @@ START_TEST(the_layouts_of_other_programs_are_read) {
                           "3 title=Naps authors=Roe, C.\n"},
         {"endnote.ris",
          "1-18 " SLEEP " abstract=An abstract with a second paragraph. authors=Moe, A.; Doe, B. year=2019 "
-         "journal=Journal of Rest doi=10.5555/rest.1 pmid=12345678 url=https://example.org/rest/1\n"},
+         "journal=Journal of Rest doi=10.5555/rest.1 pmid=12345678 url=https://example.org/rest/1 "
+         "pdf=0000000001/Moe.pdf\n"},
         {"openalex.csv", "2 " SLEEP " authors=Anna Moe|Ben Doe year=2019 journal=Journal of Rest "
                          "doi=https://doi.org/10.5555/rest.1 pmid=https://pubmed.ncbi.nlm.nih.gov/12345678 "
                          "openAlexId=https://openalex.org/W1000000001\n"},

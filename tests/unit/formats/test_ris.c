@@ -107,7 +107,7 @@ START_TEST(tags_are_fields_by_preference) {
         {"UR  - http://a.example\nUR  - http://b.example", "title=A url=http://a.example"},
         {"L1  - files/1/Moe.pdf", "title=A pdf=files/1/Moe.pdf"},
         {"L1  - https://a.example/1.pdf", "title=A url=https://a.example/1.pdf"},
-        {"L1  - internal-pdf://1/Moe.pdf", "title=A"},
+        {"L1  - internal-pdf://1/Moe.pdf", "title=A pdf=1/Moe.pdf"},
         {"KW  - one\nC9  - two\nZZ  - three\nSP  - 1", "title=A pages=1 keywords=one"},
     };
     for (size_t i = 0; i < sizeof records / sizeof *records; i++)

@@ -356,7 +356,13 @@ START_TEST(the_fields_are_the_members_of_a_study_row_in_their_order) {
                                                            [EVD_REFERENCE_VOLUME] = "volume",
                                                            [EVD_REFERENCE_ISSUE] = "issue",
                                                            [EVD_REFERENCE_PAGES] = "pages",
-                                                           [EVD_REFERENCE_KEYWORDS] = "keywords"};
+                                                           [EVD_REFERENCE_KEYWORDS] = "keywords",
+                                                           [EVD_REFERENCE_TYPE] = "referenceType",
+                                                           [EVD_REFERENCE_PUBLISHER] = "publisher",
+                                                           [EVD_REFERENCE_EDITORS] = "editors",
+                                                           [EVD_REFERENCE_ARTICLE_NUMBER] = "articleNumber",
+                                                           [EVD_REFERENCE_RETRACTION] = "retraction",
+                                                           [EVD_REFERENCE_SUPPLEMENT_PATHS] = "supplementPaths"};
     ck_assert_uint_eq(evd_type_study_row.field_count, EVD_REFERENCE_FIELDS);
     for (size_t i = 0; i < EVD_REFERENCE_FIELDS; i++) {
         const struct evd_field *field = &evd_type_study_row.fields[i];

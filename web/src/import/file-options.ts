@@ -10,6 +10,11 @@ export const STUDY_FIELDS = {
   volume: 'Volume',
   issue: 'Issue',
   pages: 'Pages',
+  articleNumber: 'Article number',
+  referenceType: 'Type of publication',
+  publisher: 'Publisher',
+  editors: 'Editors',
+  retraction: 'Retraction notice',
   keywords: 'Keywords',
   doi: 'DOI',
   pmid: 'PubMed ID',
@@ -19,7 +24,12 @@ export const STUDY_FIELDS = {
   pdfRelativePath: 'Path of the full text',
 };
 
-export const FIELD_NAMES: Record<string, string> = { ...STUDY_FIELDS, label: 'Extra information', ignore: 'Ignore' };
+export const FIELD_NAMES: Record<string, string> = {
+  ...STUDY_FIELDS,
+  supplementPaths: 'Paths of supplements',
+  label: 'Extra information',
+  ignore: 'Ignore',
+};
 
 /** The filled-in fields named `GROUP:KEY`, as pairs of key and value. */
 export function pairsOf(data: FormData, group: string): [string, string][] {
@@ -33,7 +43,7 @@ export function readingOptions(data: FormData): ImportOptions {
   const mapped = pairsOf(data, 'column');
   return {
     columns: Object.fromEntries(
-      mapped.filter(([, field]) => field in STUDY_FIELDS || field === 'ignore'),
+      mapped.filter(([, field]) => field in FIELD_NAMES && field !== 'label'),
     ) as ImportOptions['columns'],
     labels: mapped.filter(([, field]) => field === 'label').map(([column]) => column),
     sheet: option('sheet'),

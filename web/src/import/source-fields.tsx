@@ -1,6 +1,6 @@
 // Where records come from, as the PRISMA flow counts them.
 import type { Schemas } from '@evidenced/client';
-import { Field, textOf } from '../ui/controls';
+import { Field } from '../ui/controls';
 
 type Source = { source?: string | null; sourceType?: Schemas['SourceType'] };
 
@@ -13,9 +13,10 @@ const TYPES: Record<Schemas['SourceType'], string> = {
   update: 'Only fills in details; not counted in PRISMA',
 };
 
-export const sourceOf = (data: FormData) => ({
-  source: textOf(data, 'source') || undefined,
-  sourceType: data.get('sourceType') as Schemas['SourceType'],
+/** `index` selects among several SourceFields of one form. */
+export const sourceOf = (data: FormData, index = 0) => ({
+  source: String(data.getAll('source')[index] ?? '').trim() || undefined,
+  sourceType: data.getAll('sourceType')[index] as Schemas['SourceType'],
 });
 
 export function SourceFields({ source, sourceType }: Source) {

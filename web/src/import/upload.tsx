@@ -2,7 +2,7 @@
 import type { ImportOptions, OperationResult, OperationView } from '@evidenced/client';
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useState } from 'preact/hooks';
-import { failureOf, ok } from '../api';
+import { ok } from '../api';
 import { useProject } from '../context';
 import { FIELD_NAMES, readingOptions } from './file-options';
 import { ImportSource } from './import-source';
@@ -13,7 +13,7 @@ import { Button, Field, Form } from '../ui/controls';
 import { count, dateTime, words } from '../ui/format';
 import { useAction } from '../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../ui/layout';
-import { OperationProgress } from '../ui/operation';
+import { UploadResult } from './upload-result';
 
 export type UploadProps = {
   kind: 'import' | 'bulkUpdate';
@@ -24,6 +24,9 @@ export type UploadProps = {
   Report: FunctionComponent<{ operation: OperationView }>;
   /** Called after a file was applied or undone. */
   onChanged?: () => void;
+  onApplied?: () => void;
+  /** Several files are sent one after another, and one that fails does not stop the others. */
+  fileCount?: number;
   beforeHistory?: ComponentChildren;
   children: ComponentChildren;
 };
@@ -36,23 +39,69 @@ function nameOf({ source, undoes, kind, result }: OperationView): string {
   return source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
 }
 
-export function Upload({ kind, send, applyLabel, Report, onChanged, beforeHistory, children }: UploadProps) {
+/** A chosen file and its latest operation, or an operation from the history. */
+type Entry = { file?: File; operation?: OperationView; error?: unknown };
+
+function headingOf({ file, operation }: Entry, isOneOfSeveral: boolean): string {
+  const status = operation?.dryRun ? 'Preview: nothing has changed yet' : operation ? statusOf(operation) : 'Failed';
+  return isOneOfSeveral ? `${file?.name} · ${status}` : status;
+}
+
+export function Upload({
+  kind,
+  send,
+  applyLabel,
+  Report,
+  onChanged,
+  onApplied,
+  fileCount = 1,
+  beforeHistory,
+  children,
+}: UploadProps) {
   const { api } = useProject(),
     action = useAction();
   const [checked, setChecked] = useState<FormData>(),
-    [operation, setOperation] = useState<OperationView>();
-  const label = operation?.dryRun && operation.status === 'succeeded' && applyLabel(operation);
+    [entries, setEntries] = useState<Entry[]>([]);
+  const setOperation = (operation: OperationView) => setEntries([{ operation }]);
+  const labelOf = ({ operation }: Entry) =>
+    operation?.dryRun && operation.status === 'succeeded' && applyLabel(operation);
+  const ready = entries.filter(labelOf);
 
-  async function upload(data: FormData, dryRun: boolean) {
-    setOperation(undefined);
-    // Records are skipped only if the dry run has shown that some would be.
-    const skipRefused = dryRun || Boolean(operation?.counts.refused);
-    const options = { dryRun, skipRefused, intent: `${kind} ${api.project}`, onProgress: setOperation };
-    const result = await send(data.get('file') as File, data, options, dryRun ? undefined : operation);
-    if (result.outcome !== 'Done') setOperation(undefined);
-    ok(result);
+  /** A dry run, unless the entry has been previewed. */
+  async function sendEntry({ file, operation: previewed }: Entry, index: number, data: FormData) {
+    const show = (shown: Entry) =>
+      setEntries((all) => all.map((entry, at) => (at === index ? { file, ...shown } : entry)));
+    const options = {
+      dryRun: !previewed,
+      // Records are skipped only if the dry run has shown that some would be.
+      skipRefused: !previewed || Boolean(previewed.counts.refused),
+      intent: `${kind} ${api.project} ${file!.name}`,
+      onProgress: (operation: OperationView) => show({ operation }),
+    };
+    show({});
+    try {
+      ok(await send(file!, data, options, previewed));
+      return true;
+    } catch (error) {
+      show(fileCount > 1 ? { error } : {});
+      if (fileCount === 1) throw error;
+      return false;
+    }
+  }
+
+  async function check(data: FormData) {
+    const chosen = data.getAll('file').map((file) => ({ file: file as File }));
+    setEntries(chosen);
     setChecked(data);
-    if (!dryRun) onChanged?.();
+    for (const [index, entry] of chosen.entries()) await sendEntry(entry, index, data);
+  }
+
+  async function apply() {
+    let isApplied = false;
+    for (const entry of ready) isApplied = (await sendEntry(entry, entries.indexOf(entry), checked!)) || isApplied;
+    if (!isApplied) return;
+    onChanged?.();
+    onApplied?.();
   }
 
   async function undo(id: string) {
@@ -73,14 +122,14 @@ export function Upload({ kind, send, applyLabel, Report, onChanged, beforeHistor
       <Card>
         <fieldset disabled={action.busy}>
           <Form
-            submit="Check the file"
-            onInput={() => setOperation(undefined)}
-            onSubmit={(data) => action.run(() => upload(data, true))}
+            submit={fileCount > 1 ? 'Check the files' : 'Check the file'}
+            onInput={() => setEntries([])}
+            onSubmit={(data) => action.run(() => check(data))}
           >
             {children}
           </Form>
         </fieldset>
-        {action.busy && !operation && (
+        {action.busy && !entries.some(({ operation }) => operation?.status === 'running') && (
           <label>
             Sending…
             <progress />
@@ -88,31 +137,34 @@ export function Upload({ kind, send, applyLabel, Report, onChanged, beforeHistor
         )}
         <ErrorNote error={action.error} />
       </Card>
-      {operation && (
-        <Card
-          key={operation.id}
-          title={operation.dryRun ? 'Preview: nothing has changed yet' : statusOf(operation)}
-          actions={
-            label &&
-            checked && (
-              <Button action={action} kind="primary" onClick={() => upload(checked, false)}>
-                {label}
-              </Button>
-            )
-          }
-        >
-          <OperationProgress operation={operation} />
-          {operation.refusal && <ErrorNote error={failureOf(operation)} />}
-          {operation.status !== 'running' ? (
-            <Report operation={operation} />
-          ) : (
-            <div class="row">
-              <Button onClick={() => api.post('/operations/{operation}/cancel', { operation: operation.id })}>
-                Cancel
-              </Button>
-            </div>
-          )}
-        </Card>
+      {entries.map(
+        (entry) =>
+          Boolean(entry.operation ?? entry.error) && (
+            <Card
+              key={entry.operation?.id}
+              title={headingOf(entry, entries.length > 1)}
+              actions={
+                entries.length === 1 &&
+                labelOf(entry) && (
+                  <Button action={action} kind="primary" onClick={apply}>
+                    {labelOf(entry)}
+                  </Button>
+                )
+              }
+            >
+              <ErrorNote error={entry.error} />{Boolean(entry.error) && <small>Choose this file alone to try again, or to set its columns and reading options.</small>}
+              {entry.operation && <UploadResult operation={entry.operation} Report={Report} />}
+            </Card>
+          ),
+      )}
+      {entries.length > 1 && ready.length > 0 && (
+        <div class="row">
+          <Button action={action} kind="primary" onClick={apply}>
+            Import {ready.length < entries.length && `${ready.length} of `}
+            {count(entries.length, 'file')}
+          </Button>
+          <small>Each file was checked alone. Records that they share are matched during the import.</small>
+        </div>
       )}
       {beforeHistory}
       <Card title="History">
@@ -203,16 +255,17 @@ export function ImportReport({ operation }: { operation: OperationView }) {
 export function ImportPage() {
   const { api } = useProject();
   const { reading, learn, forget } = useReading();
+  const [names, setNames] = useState<string[]>([]);
+  function choose(files: FileList | null) {
+    setNames(Array.from(files ?? [], ({ name }) => name));
+    forget();
+  }
   const duplicates = useDuplicateSearch({ linksToPairs: true });
   const send: UploadProps['send'] = (file, data, options) => {
-    const { source = file.name, sourceType } = sourceOf(data);
+    const { source = file.name, sourceType } = sourceOf(data, data.getAll('file').indexOf(file));
     return api.client.operations
       .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType })
-      .then(learn)
-      .then((result) => {
-        if (!options.dryRun && result.outcome === 'Done') void duplicates.start();
-        return result;
-      });
+      .then(learn);
   };
   const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
     added + matched === 0
@@ -223,12 +276,34 @@ export function ImportPage() {
       title="Import"
       lead="Add the results of a search. Records that are already in the project are matched, not added again."
     >
-      <Upload kind="import" send={send} applyLabel={applyLabel} Report={ImportReport} beforeHistory={duplicates.status}>
-        <Field label="File" hint="RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP, BibTeX, CSL-JSON, CSV or Excel.">
-          <input type="file" name="file" required onChange={forget} />
+      <Upload
+        kind="import"
+        send={send}
+        applyLabel={applyLabel}
+        Report={ImportReport}
+        beforeHistory={duplicates.status}
+        fileCount={names.length || 1}
+        onApplied={() => void duplicates.start()}
+      >
+        <Field
+          label="File"
+          hint="One or several: RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP, BibTeX, CSL-JSON, CSV or Excel."
+        >
+          <input type="file" name="file" required multiple onChange={(event) => choose(event.currentTarget.files)} />
         </Field>
-        <SourceFields />
-        <ReadingOptions reading={reading} />
+        {names.length > 1 ? (
+          names.map((name) => (
+            <fieldset key={name}>
+              <legend>{name}</legend>
+              <SourceFields />
+            </fieldset>
+          ))
+        ) : (
+          <>
+            <SourceFields />
+            <ReadingOptions reading={reading} />
+          </>
+        )}
       </Upload>
     </Page>
   );

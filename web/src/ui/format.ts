@@ -1,3 +1,5 @@
+import { withoutMarkup } from './markup';
+
 export const count = (n: number, singular: string, plural = `${singular}s`): string =>
   `${n.toLocaleString('en')} ${n === 1 ? singular : plural}`;
 
@@ -8,7 +10,10 @@ export const dateTime = (instant: string): string =>
 export const words = (name: string): string =>
   name.charAt(0).toUpperCase() + name.slice(1).replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
-export const titleOf = (study: { title?: string | null }): string => study.title || 'Untitled study';
+export function titleOf(study: { title?: string | null; retracted?: boolean; retraction?: string | null }): string {
+  const title = withoutMarkup(study.title ?? '') || 'Untitled study';
+  return (study.retracted || study.retraction) && !/^\[?RETRACTED/.test(title) ? `[Retracted] ${title}` : title;
+}
 
 export const toggled = <T>(items: T[], item: T): T[] =>
   items.includes(item) ? items.filter((other) => other !== item) : [...items, item];

@@ -2,11 +2,13 @@ import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { Highlighted, type Matcher } from './highlighted';
 import { titleOf } from './format';
+import { Note } from './layout';
+import { withoutMarkup } from './markup';
 
-type Study = Schemas['StudyRow'];
+type Study = Schemas['StudyRow'] & { retracted?: boolean };
 
-export const citation = (study: Pick<Study, 'authors' | 'journal' | 'year'>): string =>
-  [study.authors, study.journal, study.year].filter(Boolean).join(' · ');
+export const citation = (study: Pick<Study, 'authors' | 'journal' | 'year' | 'publisher'>): string =>
+  [study.authors, study.journal ?? study.publisher, study.year].filter(Boolean).join(' · ');
 
 type Props = {
   study: Study;
@@ -25,13 +27,21 @@ export function StudyText({ study, matcher, children }: Props) {
   return (
     <article class="card stack study" tabIndex={0}>
       <h2 dir="auto" aria-live="polite" aria-atomic>
-        <Highlighted text={titleOf(study)} matcher={matcher} />
+        <Highlighted text={titleOf({ title: study.title })} matcher={matcher} />
       </h2>
+      {(study.retracted || study.retraction) && (
+        <Note tone="bad">
+          <span>
+            <b>Retracted.</b> Check the publisher’s notice before you use this study.{' '}
+            {study.retraction && `(${study.retraction})`}
+          </span>
+        </Note>
+      )}
       {children}
       <p class="muted">{citation(study)}</p>
       {study.abstract ? (
         <p class="abstract" dir="auto">
-          <Highlighted text={study.abstract} matcher={matcher} />
+          <Highlighted text={withoutMarkup(study.abstract)} matcher={matcher} />
         </p>
       ) : (
         <p class="muted">This record has no abstract.</p>

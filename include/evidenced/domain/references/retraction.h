@@ -5,9 +5,14 @@
 #include "evidenced/records/dictionary.h"
 
 /**
- * Does the title or a keyword of a study or citation have the mark of a publisher or database, such as "RETRACTED:"?
+ * Has a study or citation a `retraction`, or a publisher's mark such as "RETRACTED:" in its title or keywords?
  * A notice of retraction counts too. The bare word does not: tendons retract.
  */
 bool evd_reference_is_retracted(const struct evd_study_row *reference);
+
+bool evd_study_is_retracted(const struct evd_study *study);
+
+/** The part of a publication type or a database's note that reports a retraction; empty if none does. Borrows. */
+struct evd_text evd_retraction_in_note(struct evd_text note);
 
 #endif

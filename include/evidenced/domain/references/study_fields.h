@@ -10,8 +10,8 @@
 
 enum {
     EVD_STUDY_IDENTIFIERS = 4, /* the first fields: customId, doi, pmid, openAlexId */
-    EVD_STUDY_TEXTS = 14,      /* all but the last field, which is the year */
-    EVD_STUDY_FIELDS = 15,
+    EVD_STUDY_YEAR = 14,       /* the only field that is not a text */
+    EVD_STUDY_FIELDS = 21,
 
     EVD_FIELDS_CUSTOM_ID = 0x1,
     EVD_FIELDS_DOI = 0x2,
@@ -20,10 +20,12 @@ enum {
     EVD_FIELDS_IDENTIFIERS = 0xF,
     EVD_FIELDS_TITLE = 0x10,
     EVD_FIELDS_AUTHORS = 0x40,
+    EVD_FIELDS_PDF_PATH = 0x200,
     EVD_FIELDS_PAGES = 0x1000,
     EVD_FIELDS_DETAILS = 0x3C00, /* volume, issue, pages and keywords, which the first release did not store */
     EVD_FIELDS_YEAR = 0x4000,
-    EVD_FIELDS_ALL = 0x7FFF
+    EVD_FIELDS_EXTENDED = 0x1F8000, /* those after the year, which release 0.3.0 did not store */
+    EVD_FIELDS_ALL = 0x1FFFFF
 };
 
 /** The field's JSON key. */
@@ -32,7 +34,7 @@ const char *evd_study_field_name(size_t field);
 /** The kind of identifier in one of the first EVD_STUDY_IDENTIFIERS fields. */
 enum evd_identity_kind evd_study_field_kind(size_t field);
 
-/** One of the first EVD_STUDY_TEXTS fields. */
+/** No bytes for the year. */
 struct evd_text evd_study_row_text(const struct evd_study_row *row, size_t field);
 
 /** The study's fields. Borrows the texts. */
@@ -50,7 +52,7 @@ unsigned evd_study_row_normalise(struct evd_study_row *row, struct evd_arena *ar
 /** The key of the identity record of a normalised identifier; nil when the row has none in that field. */
 evd_uuid evd_study_row_identity(const struct evd_study_row *row, evd_uuid project, size_t field);
 
-/** A hash of these fields, to recognise a repeated record. Nil when the row has an identifier. */
+/** A hash of these fields but the extended ones, to recognise a repeated record. Nil when the row has an identifier. */
 evd_uuid evd_study_row_fingerprint(const struct evd_study_row *row, evd_uuid project, unsigned fields);
 
 /** The key of the record with this fingerprint and source digest. Nil when either is missing. */
@@ -61,5 +63,11 @@ struct evd_source_record *evd_source_record_copy(const struct evd_source_record 
 
 /** Copy these fields from `row`, or clear them when it is NULL. Borrows the texts. */
 void evd_study_set_fields(struct evd_study *study, const struct evd_study_row *row, unsigned fields);
+
+/** Call after an import or merge filled in `study`, which was `before`. Notes when it got its first extended field. */
+void evd_study_note_extension(struct evd_study *study, const struct evd_study *before, int64_t now_ms);
+
+/** The study without its extended fields if it got them after `cut_ms`, so that an earlier export keeps its bytes. */
+struct evd_study evd_study_extended_by(const struct evd_study *study, int64_t cut_ms);
 
 #endif

@@ -31,8 +31,10 @@ struct evd_matcher {
 
 /* Fingerprints under which earlier releases stored a record. */
 enum {
-    EVD_FORMER_READING, /* without a registry number, and with the source's former fields */
-    EVD_FORMER_FIELDS,  /* also without EVD_FIELDS_DETAILS */
+    EVD_FORMER_READING,    /* without a registry number, and with the source's former fields */
+    EVD_FORMER_FIELDS,     /* also without EVD_FIELDS_DETAILS */
+    EVD_UNREVISED_READING, /* as release 0.3.0 read it */
+    EVD_UNREVISED_VARIANT,
     EVD_FORMER_FINGERPRINTS
 };
 

@@ -14,6 +14,9 @@
  */
 struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena);
 
+/** The key without the "RETRACTED:" that a publisher put before the title. Borrows. */
+struct evd_text evd_title_unretracted(struct evd_text key);
+
 /* In ascending order of agreement. */
 enum evd_title_match { EVD_TITLE_DIFFERENT, EVD_TITLE_MISSING, EVD_TITLE_SIMILAR, EVD_TITLE_EQUAL };
 

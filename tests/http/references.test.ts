@@ -1,0 +1,52 @@
+// Retractions, publication types and attachments, from a file to the study and back.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { Daemon } from './support/daemon.js';
+import { importText, risOf, studiesOf } from './support/references.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+const fixture = (name: string) => readFileSync(`tests/fixtures/references/${name}`, 'utf8');
+const files: Record<string, object[]> = JSON.parse(fixture('expected.json'));
+
+for (const [name, expected] of Object.entries(files))
+  test(`${name} is read, and survives a RIS export`, async () => {
+    const source = await Review.create(daemon), copy = await Review.create(daemon);
+    await importText(source, fixture(name));
+    await importText(copy, await risOf(source));
+    for (const review of [source, copy]) {
+      const read = (await studiesOf(review)).map((study, i) => Object.fromEntries(Object.keys(expected[i] ?? study).map(key => [key, study[key] ?? null])));
+      assert.deepEqual(read, expected);
+    }
+  });
+
+test('the RIS export uses the standard tags', async () => {
+  const review = await Review.create(daemon);
+  await importText(review, fixture('endnote_files.ris'));
+  const lines = (await risOf(review)).split('\r\n');
+  for (const line of ['TY  - CHAP', 'PB  - Fjord', 'A2  - Dahl, Di', 'C7  - e17']) assert.ok(lines.includes(line), line);
+});
+
+const TITLE = 'Honey for coughs in young children';
+for (const title of [`RETRACTED: ${TITLE}`, `RETRACTED ARTICLE: ${TITLE}`, `${TITLE}.[Retraction in Cough. 2022;3:9]`, `${TITLE} (Retracted article. See vol. 3, pg. 9, 2022)`])
+  test(`"${title}" marks the study that it matches, until its import is undone`, async () => {
+    const review = await Review.create(daemon);
+    const marks = async () => (await studiesOf(review)).map(study => [study['title'], study['retracted']]);
+    await importText(review, `title,doi\n${TITLE},10.5555/honey\n`);
+    const { id } = await importText(review, `title,doi\n"${title}",10.5555/honey\n`);
+    assert.deepEqual(await marks(), [[TITLE, true]]);
+    await body(review.admin.ask('POST', `${review.path}/imports/${id}/undo`, { headers: { Prefer: 'wait=30' } }));
+    assert.deepEqual(await marks(), [[TITLE, undefined]]);
+  });
+
+test('a retracted duplicate marks the study that it is merged with', async () => {
+  const review = await Review.create(daemon), rest = `${TITLE},Lund A; Moe B,2020,Cough,3,11-19`;
+  await importText(review, `title,authors,year,journal,volume,pages,doi\n${rest},10.5555/honey\nRETRACTED: ${rest},\n`);
+  await body(review.admin.ask('POST', `${review.path}/duplicates/find`, { text: '{}', headers: { 'Content-Type': 'application/json', Prefer: 'wait=30' } }));
+  assert.deepEqual((await studiesOf(review)).map(study => study['retracted']), [true]);
+});

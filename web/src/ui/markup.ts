@@ -1,0 +1,13 @@
+// Databases leave formatting tags in abstracts, and earlier releases stored them in titles too.
+
+/** Only known names count: `a<b and c>d` is text. */
+const TAG =
+  /<\/?(?:[ibup]|em|strong|italic|bold|su[bp]|inf|scp?|span|h\d|(?:jats|mml):[\w-]+)(?: +[\w:-]+="[^"<>]*")* *\/?>/gi;
+
+/** The result is text, and must never be used as HTML. */
+export const withoutMarkup = (text: string): string =>
+  text
+    .replace(/(\d)<sup>(?=[^<]*\d)/gi, '$1^')
+    .replace(/<br *\/?>|<\/(?:p|h\d|jats:p|jats:title)>/gi, '\n')
+    .replace(TAG, '')
+    .trim();
