@@ -152,7 +152,10 @@ export function Upload({
                 )
               }
             >
-              <ErrorNote error={entry.error} />{Boolean(entry.error) && <small>Choose this file alone to try again, or to set its columns and reading options.</small>}
+              <ErrorNote error={entry.error} />
+              {Boolean(entry.error) && (
+                <small>Choose this file alone to try again, or to set its columns and reading options.</small>
+              )}
               {entry.operation && <UploadResult operation={entry.operation} Report={Report} />}
             </Card>
           ),
