@@ -12,7 +12,7 @@ before(async () => { daemon = await Daemon.start(); });
 after(() => daemon.done());
 
 const fixture = (name: string) => readFileSync(`tests/fixtures/references/${name}`, 'utf8');
-const files: Record<string, object[]> = JSON.parse(fixture('expected.json'));
+const files: Record<string, object[]> = JSON.parse(fixture('../references.json'));
 
 for (const [name, expected] of Object.entries(files))
   test(`${name} is read, and survives a RIS export`, async () => {
