@@ -16,7 +16,7 @@ struct holder {
 struct repeat {
     struct candidate *study;
     int64_t digest;
-    bool is_legacy, is_export, has_variants;
+    bool is_legacy, is_export;
 };
 
 void evd_matcher_init(struct evd_matcher *matcher, struct evd_arena *arena, size_t record_count, bool merges) {
@@ -85,8 +85,7 @@ void evd_matcher_load_repeat(struct evd_matcher *matcher, const struct evd_study
                (struct repeat){.study = stored_candidate(matcher, holder),
                                .digest = fingerprint->digest,
                                .is_legacy = fingerprint->is_legacy,
-                               .is_export = fingerprint->is_export,
-                               .has_variants = fingerprint->has_variants});
+                               .is_export = fingerprint->is_export});
 }
 
 void evd_matcher_load_merges(struct evd_matcher *matcher, const struct evd_study *study) {
@@ -227,10 +226,8 @@ static void search_repeat(struct search *search, const struct evd_matcher *match
         search->best = find_former_repeat(matcher, record);
     } else if (first->digest == record->digest || first->digest == 0 || record->digest == 0) {
         search->best = first->study;
-    } else if (matcher->only_finds && first->has_variants) {
-        search->ambiguous = EVD_FIELDS_TITLE;
     } else { /* An export has lost the values that were not read, but its own rows are different studies. */
-        search->best = matcher->only_finds || (record->is_export && !first->is_export) ? first->study : NULL;
+        search->best = record->is_export && !first->is_export ? first->study : NULL;
     }
 }
 

@@ -25,8 +25,6 @@ struct evd_matcher {
     struct evd_uuid_map stored;    /* by study */
     struct evd_uuid_map primaries; /* by alias: the id of a study that it is merged into */
     bool merges; /* a file import: matches fill in their study, and records without identifiers match by fingerprint */
-    bool
-        only_finds; /* the file may have more columns than the imported one, so equal fields suffice without variants */
 };
 
 /* Fingerprints under which earlier releases stored a record. */
