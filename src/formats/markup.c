@@ -11,7 +11,7 @@ static size_t tag_bytes(struct evd_text text) {
     if (char_at(text, size - 1) != '>') return 0;
     (void)consume(&inside, "/");
     struct evd_text name = until(inside, " /"), attributes = tail(inside, name.size_bytes);
-    bool is_known = is_listed(name, "i|b|u|em|strong|italic|bold|sub|sup|inf|sc|scp|span|p|br") ||
+    bool is_known = is_listed(name, "i|b|em|strong|italic|bold|sub|sup|inf|sc|scp|span|p|br") ||
                     begins(name, "jats:") || begins(name, "mml:");
     return is_known && (span(attributes, " /") == attributes.size_bytes || contains(attributes, "=\"")) ? size : 0;
 }

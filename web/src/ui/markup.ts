@@ -2,7 +2,7 @@
 
 /** Only known names count: `a<b and c>d` is text. */
 const TAG =
-  /<\/?(?:[ibup]|em|strong|italic|bold|su[bp]|inf|scp?|span|h\d|(?:jats|mml):[\w-]+)(?: +[\w:-]+="[^"<>]*")* *\/?>/gi;
+  /<\/?(?:[ibp]|em|strong|italic|bold|su[bp]|inf|scp?|span|h\d|(?:jats|mml):[\w-]+)(?: +[\w:-]+="[^"<>]*")* *\/?>/gi;
 
 /** The result is text, and must never be used as HTML. */
 export const withoutMarkup = (text: string): string =>
