@@ -19,22 +19,8 @@ static bool has_long_wait(const struct evd_queue *queue, int64_t now_ms) {
     return queue->first != NULL && now_ms - queue->first->since_ms > EVD_LIMIT_QUEUE_WAIT_MS;
 }
 
-/* Rare rejections do not prolong the overload. Otherwise, after one stall, `few` + 1 busy clients would never end it.
- */
 bool evd_queue_let_in(struct evd_queue *queue, struct evd_task *task, int64_t now_ms) {
-    enum { REJECTION_WEIGHT = 4, MAX_EXCESS = 128 };
-    bool has_enough = queue->let_in >= queue->few;
-    bool is_backed_up = queue->count >= queue->most || (has_enough && has_long_wait(queue, now_ms));
-    if (is_backed_up) queue->backed_up_ms = now_ms;
-    bool is_overloaded =
-        now_ms < queue->overloaded_until_ms && now_ms - queue->backed_up_ms < EVD_LIMIT_QUEUE_OVERLOAD_MS;
-    if (is_backed_up || (has_enough && is_overloaded)) {
-        if (is_backed_up && queue->excess < 0) queue->excess = 0;
-        if (queue->excess < MAX_EXCESS) queue->excess += REJECTION_WEIGHT;
-        if (queue->excess > 0) queue->overloaded_until_ms = now_ms + EVD_LIMIT_QUEUE_CALM_MS;
-        return false;
-    }
-    if (queue->excess > -MAX_EXCESS) queue->excess--;
+    if (queue->count >= queue->most || (queue->let_in >= queue->few && has_long_wait(queue, now_ms))) return false;
     task->let_in = true;
     queue->let_in++;
     append(queue, task, now_ms);

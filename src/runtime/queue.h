@@ -1,10 +1,8 @@
 /*
  * The queue before the workers, and who may wait in it.
  *
- * Whoever comes at once with many others waits a little, and is served. But when more come than can be served, a long
- * queue only makes everybody wait, and so do many that share the processors. So once somebody has waited too long, few
- * are let in, and served soon; the others know at once. That ends when few had to be turned away for a while,
- * and at the latest EVD_LIMIT_QUEUE_OVERLOAD_MS after the last long wait.
+ * A new request is rejected while the queue is full, or while its oldest task has waited over EVD_LIMIT_QUEUE_WAIT_MS.
+ * Earlier rejections play no part, so they end as soon as the backlog does.
  *
  * What goes on was let in before: it may always wait, and takes no place of those who come.
  *
@@ -21,11 +19,9 @@
 
 struct evd_queue {
     size_t most; /* tasks waiting */
-    size_t few;  /* let in and not served yet, while it is overloaded */
+    size_t few;  /* so many unfinished requests are admitted whatever the wait */
     struct evd_task *first, *last;
     size_t count, let_in;
-    int64_t overloaded_until_ms, backed_up_ms;
-    int excess; /* positive if over a fifth of the recent arrivals were rejected */
 };
 
 /** Let a task in that comes. False: it is to be turned away. */

@@ -225,6 +225,9 @@ struct bench_process *bench_process_start(const char *binary, const char *direct
 /** SIGTERM, and wait; it must have ended well. */
 void bench_process_stop(struct bench_process *process);
 
+/** Suspends the daemon for so long, which must be under a second. */
+void bench_process_pause(const struct bench_process *process, long duration_ms);
+
 uint16_t bench_process_port(const struct bench_process *process);
 clockid_t bench_process_processor(const struct bench_process *process);
 

@@ -6,10 +6,12 @@
 #include "reviewer.h"
 
 #include <math.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { FEW = 10, MANY = 400, SLOW_CLIENTS = 120, TIMES = 10, CALM_SHARE = 4, CHANGED = 100 };
+enum { FEW = 10, MANY = 400, SLOW_CLIENTS = 120, TIMES = 10, CHANGED = 100 };
+enum { STALL_CLIENTS = 32, BEFORE_STALL_MS = 300, STALL_MS = 400, RECOVERY_MS = 2000 };
 
 static const double lead_seconds = 1; /* until the daemon has noticed */
 
@@ -52,35 +54,53 @@ static void crowd_run(void *self, double seconds, struct bench_round *ret_round)
     bench_fleet_run(crowd->fleet, &pace, ret_round);
 }
 
-static double capacity_of(struct bench_office *office, double seconds) {
-    struct bench_reviewers few;
-    struct bench_round round;
-    bench_reviewers_begin(&few, office, FEW, 1, CHANGED);
-    bench_fleet_run(few.fleet, &(struct bench_pace){.seconds = seconds}, &round);
-    reviewers_end(office, &few);
-    return round.rate;
+static void *stall(void *process) {
+    (void)nanosleep(&(struct timespec){.tv_nsec = BEFORE_STALL_MS * 1000000L}, NULL);
+    bench_process_pause(process, STALL_MS);
+    return NULL;
+}
+
+/* Pauses the daemon under clients that retry at once. Returns their 429s from RECOVERY_MS after the pause. */
+static uint64_t measure_stall(struct bench_office *office, double seconds) {
+    struct bench_reviewers reviewers;
+    struct bench_round during, after;
+    pthread_t thread;
+    bench_reviewers_begin(&reviewers, office, STALL_CLIENTS, 1, BENCH_CHANGED);
+    if (pthread_create(&thread, NULL, stall, office->process) != 0) bench_fail("no thread");
+    bench_fleet_run(reviewers.fleet,
+                    &(struct bench_pace){.seconds = (BEFORE_STALL_MS + STALL_MS + RECOVERY_MS) / 1000.0}, &during);
+    (void)pthread_join(thread, NULL);
+    bench_fleet_run(reviewers.fleet, &(struct bench_pace){.seconds = seconds}, &after);
+    reviewers_end(office, &reviewers);
+    bench_row("overload-stall-shed", (double)during.shed, "answers", NAN, NAN, NAN);
+    bench_row("overload-after-stall-shed", (double)after.shed, "answers", NAN, NAN, NAN);
+    return after.shed;
 }
 
 bool bench_overload(const struct bench_setting *setting) {
     static struct bench_office office;
-    struct bench_reviewers many;
+    struct bench_reviewers few, many;
+    struct bench_round capacity;
     struct bench_result results[BENCH_SIDES];
     bench_office_open(&office, setting, BENCH_WORKERS);
-    double capacity = capacity_of(&office, setting->seconds);
+    uint64_t shed_after_stall = measure_stall(&office, setting->seconds);
+    bench_reviewers_begin(&few, &office, FEW, 1, CHANGED);
+    bench_fleet_run(few.fleet, &(struct bench_pace){.seconds = setting->seconds}, &capacity);
     bench_reviewers_begin(&many, &office, MANY, 1, CHANGED);
-    struct crowd calm = {.fleet = many.fleet, .per_second = capacity / CALM_SHARE},
-                 crowd = {.fleet = many.fleet, .per_second = capacity * TIMES, .lead_seconds = lead_seconds};
-    clockid_t processor = bench_process_processor(office.process);
-    struct bench_side sides[BENCH_SIDES] = {{&calm, processor, crowd_run}, {&crowd, processor, crowd_run}};
+    struct crowd crowd = {.fleet = many.fleet, .per_second = capacity.rate * TIMES, .lead_seconds = lead_seconds};
+    struct bench_side sides[BENCH_SIDES] = {bench_fleet_side(few.fleet),
+                                            {&crowd, bench_process_processor(office.process), crowd_run}};
     bench_compare(sides, 2, setting->rounds, setting->seconds, results);
+    reviewers_end(&office, &few);
     reviewers_end(&office, &many);
     bench_process_stop(office.process);
     const struct bench_result *loaded = &results[1];
-    bench_row("capacity", capacity, "1/s", NAN, NAN, NAN);
+    bench_row("capacity", capacity.rate, "1/s", NAN, NAN, NAN);
     tell("overload", loaded, &results[BENCH_BASELINE]);
     return expect(loaded->round.shed > 0, "nobody was turned away") &
            expect(loaded->round.exhausted == 0, "commands ran out of attempts") &
-           expect(setting->untimed || loaded->p99_ratio <= 3, "who is served waits more than 3 times as long");
+           expect(setting->untimed || loaded->ratio >= 0.7, "throughput is below 0.7 of the capacity") &
+           expect(setting->untimed || shed_after_stall == 0, "requests got 429 over 2 s after a stall");
 }
 
 /* Clients that take their time. */

@@ -62,6 +62,12 @@ void bench_process_stop(struct bench_process *process) {
     free(process);
 }
 
+void bench_process_pause(const struct bench_process *process, long duration_ms) {
+    if (kill(process->daemon.pid, SIGSTOP) != 0) bench_fail("the daemon cannot be suspended");
+    (void)nanosleep(&(struct timespec){.tv_nsec = duration_ms * 1000000}, NULL);
+    if (kill(process->daemon.pid, SIGCONT) != 0) bench_fail("the daemon cannot be resumed");
+}
+
 uint16_t bench_process_port(const struct bench_process *process) {
     return process->daemon.api_port;
 }

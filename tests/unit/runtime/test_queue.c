@@ -6,7 +6,7 @@
 #include "evidenced/base/limits.h"
 #include "runtime/queue.h"
 
-enum { MOST = 50, FEW = 3, LATE_MS = EVD_LIMIT_QUEUE_WAIT_MS + 1, CALM_MS = EVD_LIMIT_QUEUE_CALM_MS };
+enum { MOST = 50, FEW = 3, LATE_MS = EVD_LIMIT_QUEUE_WAIT_MS + 1 };
 
 static struct evd_queue queue;
 static struct evd_task tasks[MOST];
@@ -53,51 +53,21 @@ START_TEST(beyond_the_most_nobody_is_let_in) {
 }
 END_TEST
 
-START_TEST(when_somebody_waits_too_long_only_a_few_are_let_in_from_then_on) {
+START_TEST(requests_are_rejected_only_while_the_oldest_has_waited_too_long) {
     begin();
     ck_assert_uint_eq(come(FEW, 1), FEW);
     ck_assert_uint_eq(come(1, LATE_MS), 1);
-    ck_assert_uint_eq(come(1, 1 + LATE_MS), 0);
+    ck_assert_uint_eq(come(1000, 1 + LATE_MS), 0);
     serve_all();
-    ck_assert_uint_eq(come(MOST, 2 + LATE_MS), FEW);
-    take_all();
-    ck_assert_uint_eq(come(1, 2 + LATE_MS), 0); /* they are not served yet */
+    ck_assert_uint_eq(come(MOST, 1 + LATE_MS), MOST);
 }
 END_TEST
 
-START_TEST(as_many_as_before_are_let_in_when_nobody_was_turned_away_for_a_while) {
+START_TEST(a_queue_that_was_full_admits_as_many_as_before) {
     begin();
-    ck_assert_uint_eq(come(MOST + 1, 1), MOST);
+    ck_assert_uint_eq(come(MOST + 1000, 1), MOST);
     serve_all();
-    ck_assert_uint_eq(come(FEW + 1, CALM_MS), FEW); /* which prolongs it */
-    serve_all();
-    ck_assert_uint_eq(come(FEW, 2 * CALM_MS - 1), FEW);
-    serve_all();
-    ck_assert_uint_eq(come(MOST, 2 * CALM_MS), MOST);
-}
-END_TEST
-
-START_TEST(a_client_that_retries_every_second_does_not_prolong_an_overload) {
-    begin();
-    ck_assert_uint_eq(come(MOST + 1, 0), MOST);
-    for (int now_ms = 100; now_ms < CALM_MS; now_ms += 100) {
-        serve_all();
-        ck_assert_uint_eq(come(now_ms % 1000 == 0 ? FEW + 1 : FEW, now_ms), FEW);
-    }
-    serve_all();
-    ck_assert_uint_eq(come(MOST, CALM_MS), MOST);
-}
-END_TEST
-
-START_TEST(clients_that_retry_at_once_cannot_prolong_an_overload_for_ever) {
-    begin();
-    ck_assert_uint_eq(come(MOST + 1, 0), MOST);
-    for (int now_ms = 100; now_ms < EVD_LIMIT_QUEUE_OVERLOAD_MS; now_ms += 100) {
-        serve_all();
-        ck_assert_uint_eq(come(MOST, now_ms), FEW);
-    }
-    serve_all();
-    ck_assert_uint_eq(come(MOST, EVD_LIMIT_QUEUE_OVERLOAD_MS), MOST);
+    ck_assert_uint_eq(come(MOST, 1), MOST);
 }
 END_TEST
 
@@ -115,13 +85,10 @@ START_TEST(what_goes_on_may_always_wait_and_takes_nobodys_place) {
     serve_all();
     for (size_t i = 0; i < FEW; i++)
         evd_queue_add(&queue, &going_on[i], 2);
-    ck_assert_uint_eq(come(FEW + 1, 2), FEW);
+    ck_assert_uint_eq(come(FEW + 1, 2 + LATE_MS), FEW);
 }
 END_TEST
 
 EVD_TEST_MAIN("runtime: the queue", who_comes_at_once_with_many_others_waits_and_is_served_in_order,
-              beyond_the_most_nobody_is_let_in, when_somebody_waits_too_long_only_a_few_are_let_in_from_then_on,
-              as_many_as_before_are_let_in_when_nobody_was_turned_away_for_a_while,
-              a_client_that_retries_every_second_does_not_prolong_an_overload,
-              clients_that_retry_at_once_cannot_prolong_an_overload_for_ever,
-              what_goes_on_may_always_wait_and_takes_nobodys_place)
+              beyond_the_most_nobody_is_let_in, requests_are_rejected_only_while_the_oldest_has_waited_too_long,
+              a_queue_that_was_full_admits_as_many_as_before, what_goes_on_may_always_wait_and_takes_nobodys_place)
