@@ -70,6 +70,7 @@ static void expect_audit(unsigned project, size_t missing, size_t stale) {
         evd_txn_close(txn);
         for (size_t i = 0; i < audit.mismatch_count; i++)
             found[audit.mismatches[i].missing]++;
+        if (missing + stale == 0) ck_assert(!audit.is_locating); /* no lookup for each entry */
     }
     ck_assert_uint_eq(found[true], missing);
     ck_assert_uint_eq(found[false], stale);

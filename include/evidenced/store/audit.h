@@ -32,6 +32,8 @@ struct evd_index_audit {
     /* The adapter's position. */
     size_t pass, key_count, next_key, next_index, cursor_bytes;
     uint8_t cursor[EVD_AUDIT_CURSOR_BYTES];
+    uint64_t balances[UINT8_MAX + 1]; /* by index number: hashes of the expected entries minus those of the stored */
+    bool is_locating; /* the balances are final, and indexes with a remainder are compared entry by entry */
 };
 
 /**

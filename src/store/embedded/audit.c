@@ -2,10 +2,15 @@
  * Compares a project's indexes with its records. Every record must have its entries (pass 0), and every entry must be
  * one that its record produces (one more pass for each index).
  *
+ * The first round only sums the hashes of both sides, so it reads each record and each entry once. A second round looks
+ * up every entry of the indexes whose sums differ. A write between two pages can cause that too; it then finds nothing.
+ *
  * An iterator over records sorts their whole hash memtable. So one iterator lists the keys for many pages, and the
  * pages read those records by key. A record that is written after the listing passed its key is not checked.
  */
 #include "internal.h"
+
+#include "evidenced/base/sha256.h"
 
 #include <assert.h>
 
@@ -49,6 +54,26 @@ static bool collect(struct page *page, const struct evd_key *key, const char *do
     return status == EVD_ENTRIES_OK;
 }
 
+static uint64_t hash_of(const void *entry, size_t size_bytes) {
+    const struct evd_sha256 digest = evd_sha256_of(entry, size_bytes);
+    uint64_t hash;
+    memcpy(&hash, digest.bytes, sizeof hash);
+    return hash;
+}
+
+/* An unreadable record adds a term that no entry cancels. */
+static uint64_t sum_entries(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
+    uint64_t sum = 0;
+    if (!collect(page, key, document, size_bytes)) return 1;
+    for (size_t i = 0; i < page->entries.count; i++)
+        sum += hash_of(page->entries.bytes + page->entries.entries[i].offset, page->entries.entries[i].size_bytes);
+    return sum;
+}
+
+static bool is_in_round(const struct evd_index_audit *audit, const struct evd_index *index) {
+    return !audit->is_locating || audit->balances[index->number] != 0;
+}
+
 static bool record_has_entries(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
     if (!collect(page, key, document, size_bytes)) return false;
     for (size_t i = 0; i < page->entries.count; i++) {
@@ -83,9 +108,10 @@ static rocksdb_iterator_t *iterator_new(const struct page *page, enum evd_family
     return rocksdb_create_iterator_cf(database->base, page->session->read_options, database->families[family]);
 }
 
-static bool is_indexed(const struct evd_catalogue *catalogue, evd_collection in) {
+static bool is_indexed(const struct page *page, evd_collection in) {
+    const struct evd_catalogue *catalogue = page->catalogue;
     for (size_t i = 0; i < catalogue->index_count; i++)
-        if (catalogue->indexes[i].on == in) return true;
+        if (catalogue->indexes[i].on == in && is_in_round(page->audit, &catalogue->indexes[i])) return true;
     return false;
 }
 
@@ -119,7 +145,7 @@ static void list_records(struct page *page) {
     rocksdb_iterator_t *at = iterator_new(page, EVD_FAMILY_RECORDS);
     for (size_t in = start.in; in <= UINT8_MAX && audit->cursor_bytes == 0 && page->error == NULL; in++) {
         start.in = (evd_collection)in;
-        if (is_indexed(page->catalogue, start.in)) list_collection(page, at, start);
+        if (is_indexed(page, start.in)) list_collection(page, at, start);
         start.id = evd_uuid_nil();
     }
     rocksdb_iter_destroy(at);
@@ -134,9 +160,12 @@ static void check_record(struct page *page) {
     char *document = get_record(page, &key, &size_bytes); /* NULL: deleted since it was listed */
     for (; audit->next_index < page->catalogue->index_count && may_continue(page); audit->next_index++) {
         page->index = &page->catalogue->indexes[audit->next_index];
-        if (page->index->on != key.in) continue;
+        if (page->index->on != key.in || !is_in_round(audit, page->index)) continue;
         page->items++;
-        if (document != NULL && !record_has_entries(page, &key, document, size_bytes))
+        if (document == NULL) continue;
+        if (!audit->is_locating)
+            audit->balances[page->index->number] += sum_entries(page, &key, document, size_bytes);
+        else if (!record_has_entries(page, &key, document, size_bytes))
             note_mismatch(page, key.id, true);
     }
     rocksdb_free(document);
@@ -171,7 +200,10 @@ static void check_index(struct page *page, rocksdb_iterator_t *at) {
             break;
         }
         memcpy(key.id.bytes, stored + size_bytes - sizeof key.id, sizeof key.id);
-        if (!entry_has_record(page, &key, stored, size_bytes)) note_mismatch(page, key.id, false);
+        if (!audit->is_locating)
+            audit->balances[page->index->number] -= hash_of(stored, size_bytes);
+        else if (!entry_has_record(page, &key, stored, size_bytes))
+            note_mismatch(page, key.id, false);
     }
     if (page->error == NULL) rocksdb_iter_get_error(at, &page->error);
 }
@@ -181,10 +213,21 @@ static void check_indexes(struct page *page) {
     rocksdb_iterator_t *at = iterator_new(page, EVD_FAMILY_INDEX);
     while (audit->pass <= page->catalogue->index_count && may_continue(page)) {
         page->index = &page->catalogue->indexes[audit->pass - 1];
-        check_index(page, at);
+        if (is_in_round(audit, page->index)) check_index(page, at);
         if (audit->cursor_bytes == 0) audit->pass++;
     }
     rocksdb_iter_destroy(at);
+}
+
+static void end_round(struct evd_index_audit *audit) {
+    bool is_balanced = true;
+    assert(audit->cursor_bytes == 0 && audit->next_key == audit->key_count);
+    for (size_t number = 0; number <= UINT8_MAX; number++)
+        is_balanced &= audit->balances[number] == 0;
+    audit->complete = is_balanced || audit->is_locating;
+    if (audit->complete) return;
+    audit->is_locating = true;
+    audit->pass = 0;
 }
 
 struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid project,
@@ -197,7 +240,7 @@ struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid
     evd_session_refresh(session);
     if (audit->pass == 0) check_records(&page);
     if (audit->pass > 0) check_indexes(&page);
-    audit->complete = audit->pass > page.catalogue->index_count;
+    if (audit->pass > page.catalogue->index_count) end_round(audit);
     evd_entries_done(&page.entries);
     struct evd_store_result result = evd_read_error_result(page.error);
     return page.out_of_memory ? evd_store_status_result(EVD_STORE_UNAVAILABLE) : result;
