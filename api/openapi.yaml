@@ -25511,6 +25511,12 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: diagram
+          in: query
+          description: Also return the SVG of the same count as `diagram`.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -25823,7 +25829,7 @@ paths:
         - Reports
       summary: List the studies behind a count
       description: |-
-        In id order, with their current titles. The first page counts the project, and later pages continue that count. After five minutes, or on another daemon, they continue in a new count.
+        In id order, with their current titles. The first page counts the project, and later pages continue that count. After an hour, or on another daemon, they continue in a new count.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -40505,6 +40511,11 @@ components:
         report:
           $ref: "#/components/schemas/FlowReportViewOrNull"
           description: Null for the current flow.
+        diagram:
+          type: string
+          maxLength: 16777216
+          x-max-bytes: 16777216
+          description: The SVG of this flow, if it was requested.
     FormAgreement:
       type: object
       description: Agreement on a form.

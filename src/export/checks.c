@@ -2,6 +2,7 @@
 #include "export/checks.h"
 
 #include "evidenced/records/json.h"
+#include "evidenced/workflow/flow_cache.h"
 
 #include <assert.h>
 
@@ -154,8 +155,14 @@ static bool checks_write(struct evd_call *call, struct evd_export_stream *stream
     return true;
 }
 
+/* Blinding makes the findings depend on the caller. */
+static evd_uuid checks_cache_id(const struct evd_call *call) {
+    return evd_flow_cache_id(call, "checks", evd_uuid_part(&call->caller));
+}
+
 const struct evd_export_source evd_source_checks = {.read = checks_read,
                                                     .refuse = checks_refuse,
                                                     .write = checks_write,
+                                                    .cache_id = checks_cache_id,
                                                     .results = &evd_checks_result_format,
                                                     .follows_flow = true};

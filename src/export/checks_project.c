@@ -14,10 +14,13 @@ struct project_page {
 
 static struct evd_flow_reads check_flow(struct evd_call *call, struct evd_checks *checks) {
     struct evd_flow_rules rules;
-    struct evd_flow_reads counted = {.outcome = evd_flow_rules_read(call, call->cut.stamp, &rules)};
+    struct evd_flow_time time = evd_manuscript_time(call);
+    if (evd_export_is_current(call))
+        time.studies = UINT64_MAX; /* the same flow, and the PRISMA page shares its count */
+    struct evd_flow_reads counted = {.outcome = evd_flow_rules_read(call, time.studies, &rules)};
     struct evd_checklist_case warning = {.kind = EVD_CHECKLIST_FLOW_WARNING};
     if (counted.outcome.code == EVD_OK) {
-        counted = evd_manuscript_flow_read(call, &rules);
+        counted = evd_flow_read_at(call, &rules, time);
     } else if (evd_call_argument(call, &evd_parameter_screening).count +
                    evd_call_argument(call, &evd_parameter_eligibility).count ==
                0) {

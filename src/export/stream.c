@@ -1,5 +1,9 @@
 #include "export/stream.h"
 
+#include "evidenced/runtime/result_cache.h"
+
+#include <assert.h>
+
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
@@ -46,7 +50,15 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
     evd_sheet_init(&stream->sheet, call);
     evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_defer(call->arena, release_arena, &stream->part_arena);
+    stream->revision = evd_call_revision(call);
+    if (source->cache_id != NULL)
+        stream->cached = evd_result_cache_get_current(call, source->cache_id(call), call->arena);
     return stream;
+}
+
+bool evd_export_is_current(const struct evd_call *call) {
+    const struct evd_export_stream *stream = call->stream.carried;
+    return stream->revision != 0 && stream->revision == evd_call_revision(call);
 }
 
 void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source) {
@@ -54,6 +66,7 @@ void evd_export_stream_read(struct evd_call *call, const struct evd_export_sourc
     if (call->stream.carried == NULL) call->stream.carried = stream_new(call, source);
     struct evd_export_stream *stream = call->stream.carried;
     stream->part_arena.escape = call->arena->escape;
+    if (stream->cached.size_bytes > 0) return;
     if (call->cut.stamp == 0)
         evd_cut_read(call, &stream->search);
     else if (!stream->sheet.is_staged)
@@ -68,9 +81,28 @@ struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
     return stream->part.source->refuse == NULL ? evd_ok() : stream->part.source->refuse(call, stream);
 }
 
+/* With its cut, which the response's headers name. */
+static void cache_file(struct evd_call *call, evd_uuid id, struct evd_text file) {
+    struct evd_buffer packed;
+    evd_buffer_init(&packed, evd_call_arena(call), sizeof call->cut + file.size_bytes);
+    evd_buffer_add(&packed, &call->cut, sizeof call->cut);
+    evd_buffer_add_text(&packed, file);
+    evd_result_cache_put_current(call, id, evd_buffer_text(&packed));
+}
+
+static void send_cached(struct evd_call *call, struct evd_text packed) {
+    assert(packed.size_bytes >= sizeof call->cut);
+    memcpy(&call->cut, packed.bytes, sizeof call->cut);
+    call->receipt = (struct evd_text){packed.bytes + sizeof call->cut, packed.size_bytes - sizeof call->cut};
+}
+
 void evd_export_stream_derive(struct evd_call *call) {
     struct evd_export_stream *stream = call->stream.carried;
     struct evd_buffer out;
+    if (stream->cached.size_bytes > 0) {
+        send_cached(call, stream->cached);
+        return;
+    }
     if (call->cut.stamp == 0) {
         evd_cut_derive(call, &stream->search);
         call->receipt = EVD_TEXT("");
@@ -79,6 +111,8 @@ void evd_export_stream_derive(struct evd_call *call) {
     }
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     bool has_more = !stream->sheet.is_staged && stream->part.source->write(call, stream, &out);
+    if (!has_more && stream->part.source->cache_id != NULL && evd_export_is_current(call))
+        cache_file(call, stream->part.source->cache_id(call), evd_buffer_text(&out));
     if (stream->archive != NULL)
         evd_archive_send(call, stream, evd_buffer_text(&out), has_more);
     else

@@ -21,7 +21,9 @@ struct evd_export_source {
     const struct evd_export_format *format;  /* for sessions */
     const struct evd_study_table *table;     /* for studies */
     const struct evd_result_format *results; /* for analysis; always of gold */
-    bool follows_flow;                       /* it classifies studies as the PRISMA flow does */
+    /* For a file that is written in one piece and reused until the project changes. Otherwise NULL. */
+    evd_uuid (*cache_id)(const struct evd_call *call);
+    bool follows_flow; /* it classifies studies as the PRISMA flow does */
 };
 
 /* The file being written. */
@@ -50,7 +52,12 @@ struct evd_export_stream {
     struct evd_arena part_arena; /* reset for each file */
     struct evd_export_archive *archive;
     struct evd_checks *checks;
+    uint64_t revision;      /* of the project in the first run */
+    struct evd_text cached; /* the cut, then the whole file; empty after a miss */
 };
+
+/** Is the project certain to be as the export's first run saw it? */
+bool evd_export_is_current(const struct evd_call *call);
 
 extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
     evd_parameter_format_version, evd_parameter_unsure;

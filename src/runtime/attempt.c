@@ -261,6 +261,7 @@ static enum evd_store_status commit(struct evd_call *call) {
     struct evd_txn *txn = call->reads->txn;
     int64_t growth_bytes = file_growth(call);
     if (call->command->uses_reserve || call->command->uses_sign_in) evd_txn_use_reserve(txn);
+    evd_revision_begin_commit(call);
     struct evd_store_result result = evd_txn_commit(txn, call->writes->items, call->writes->count);
     for (unsigned again = 0; result.status == EVD_STORE_UNKNOWN && again < COMMITS_ASKED_AGAIN && !is_late(call);
          again++)
@@ -394,7 +395,7 @@ void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
     *other = current;
 }
 
-static bool attempt_guarded(struct evd_call *call) {
+static bool attempt_guarded(struct evd_call *call, uint64_t revision) {
     jmp_buf escape;
     call->parts.more = false;
     call->parts.pause = NULL;
@@ -405,12 +406,14 @@ static bool attempt_guarded(struct evd_call *call) {
     switch (setjmp(escape)) {
     case 0:
         evd_reads_begin(call, call->txn, &escape);
+        call->reads->revision = revision;
         call->conflicted = attempt(call);
         break;
     case EVD_JUMP_SETTLED: break;
     default: call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY); break;
     }
     if (call->outer != NULL) evd_call_exchange(call, call->outer); /* a jump left a nested command */
+    evd_revision_end_attempt(call);
     evd_reads_end(call);
     call->arena->escape = call->attempt_arena.escape = NULL;
     return call->conflicted;
@@ -449,6 +452,7 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
         return false;
     }
     call->long_read.watermark = evd_watermark_get(runtime, call->now_ms);
+    uint64_t revision = call->command->commit == EVD_COMMIT_READ ? evd_revision_get(runtime, call->ids.project) : 0;
     struct evd_store_result opened =
         evd_txn_open(runtime->options.store, read_kind_of(call), call->deadline_ms, &call->attempt_arena, &call->txn);
     if (opened.status != EVD_STORE_OK) {
@@ -456,7 +460,7 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
         call->outcome = outcome_of_store(opened.status);
         return came_first(opened.status);
     }
-    bool again = attempt_guarded(call) || must_read_again(call);
+    bool again = attempt_guarded(call, revision) || must_read_again(call);
     evd_txn_close(call->txn);
     call->txn = NULL;
     return again;

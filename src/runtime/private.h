@@ -14,6 +14,7 @@
 #include "runtime/locking_hooks.h"
 #include "runtime/pacer.h"
 #include "runtime/queue.h"
+#include "runtime/revision.h"
 #include "runtime/share.h"
 
 #include <pthread.h>
@@ -28,6 +29,7 @@ struct evd_runtime {
     struct evd_definition_cache *definitions;
     struct evd_result_cache *results;
     struct evd_study_index *study_index;
+    struct evd_revisions revisions;
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, stops_long_reads;
     _Atomic evd_stamp watermark;
@@ -80,6 +82,8 @@ struct evd_reads {
         size_t entry;
     } definitions[EVD_READ_DEFINITIONS];
     size_t definition_count;
+    uint64_t revision;                     /* of the project before the snapshot; 0 unless the call is a view */
+    struct evd_commit_counter *committing; /* the counter that this attempt has begun a commit in, or NULL */
     evd_stamp largest;
     bool met_unknown_name, admitted;
     const struct evd_membership *membership;

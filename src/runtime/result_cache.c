@@ -12,6 +12,7 @@ enum { MOST_RESULTS = 256 };
 struct result {
     TAILQ_ENTRY(result) link;
     evd_uuid project, id;
+    uint64_t revision; /* 0: the id alone determines the bytes */
     int64_t expires_ms;
     size_t size_bytes;
     char bytes[];
@@ -69,7 +70,7 @@ static struct result *find(const struct evd_result_cache *cache, evd_uuid projec
     return result;
 }
 
-void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text result) {
+static void put(struct evd_call *call, evd_uuid id, uint64_t revision, struct evd_text result) {
     struct evd_result_cache *cache = call->runtime->results;
     if (result.size_bytes == 0 || result.size_bytes > EVD_LIMIT_RESULT_CACHE_BYTES) return;
     struct result *copy = malloc(sizeof *copy + result.size_bytes);
@@ -77,6 +78,7 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
     int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
     *copy = (struct result){.project = call->ids.project,
                             .id = id,
+                            .revision = revision,
                             .expires_ms = now_ms + EVD_LIMIT_RESULT_CACHE_MS,
                             .size_bytes = result.size_bytes};
     memcpy(copy->bytes, result.bytes, result.size_bytes);
@@ -88,6 +90,35 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
     cache->size_bytes += copy->size_bytes;
     trim(cache, now_ms);
     (void)pthread_mutex_unlock(&cache->mutex);
+}
+
+void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text result) {
+    put(call, id, 0, result);
+}
+
+void evd_result_cache_put_current(struct evd_call *call, evd_uuid id, struct evd_text result) {
+    uint64_t revision = evd_call_revision(call);
+    if (revision != 0) put(call, id, revision, result);
+}
+
+/* Returns the result's size, or 0 after a miss. Copies it if that is `room_bytes`. */
+static size_t copy_current(const struct evd_call *call, evd_uuid id, size_t room_bytes, char *ret_bytes) {
+    struct evd_result_cache *cache = call->runtime->results;
+    uint64_t revision = evd_call_revision(call);
+    if (revision == 0) return 0;
+    (void)pthread_mutex_lock(&cache->mutex);
+    const struct result *result = find(cache, call->ids.project, id);
+    size_t size_bytes = result != NULL && result->revision == revision ? result->size_bytes : 0;
+    if (size_bytes > 0 && size_bytes == room_bytes) memcpy(ret_bytes, result->bytes, size_bytes);
+    (void)pthread_mutex_unlock(&cache->mutex);
+    return size_bytes;
+}
+
+struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id, struct evd_arena *arena) {
+    size_t size_bytes = copy_current(call, id, 0, NULL);
+    if (size_bytes == 0) return EVD_TEXT("");
+    char *bytes = evd_arena_alloc(arena, size_bytes); /* may jump, so not under the mutex */
+    return (struct evd_text){bytes, copy_current(call, id, size_bytes, bytes) == size_bytes ? size_bytes : 0};
 }
 
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes) {

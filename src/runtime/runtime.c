@@ -462,6 +462,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
 }
 
 void evd_runtime_see(struct evd_runtime *runtime, int64_t epoch) {
+    runtime->revisions.epoch = epoch;
     evd_definition_cache_see(runtime->definitions, epoch);
     evd_inflight_see(runtime->in_flight, epoch);
 }

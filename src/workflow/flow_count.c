@@ -6,6 +6,7 @@
 
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/screening_history.h"
 
@@ -169,9 +170,10 @@ struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_f
                                        struct evd_flow_time time) {
     struct evd_flow_reads reads = {0};
     struct walk walk = {.call = call, .rules = rules, .arena = &call->parts.arenas[0], .time = time};
-    evd_reader_begin_long(call);
     evd_arena_reset(walk.arena);
     walk.arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+    if (evd_flow_cache_get(call, time, walk.arena, &reads)) return reads;
+    evd_reader_begin_long(call);
     walk.tally = evd_flow_tally_new(walk.arena);
     reads.outcome = read_previous(&walk, &reads.previous_end_ms);
     if (reads.outcome.code != EVD_OK) return reads;
@@ -186,5 +188,6 @@ struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_f
     visit_all(&walk, EVD_INDEX_citations_of_study, visit_citation);
     visit_all(&walk, EVD_INDEX_external_steps, visit_step);
     reads.flow = evd_flow_finish(walk.tally, rules, &reads.entries);
+    evd_flow_cache_put(call, time, &reads, walk.arena);
     return reads;
 }

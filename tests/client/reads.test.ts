@@ -153,3 +153,16 @@ test('an export that is refused says so', async () => {
   const opened = await ended(timers, exports.open('/v1/projects/{project}/studies', { path: { project: 'p' } }, { patienceMs: 2_000 }));
   assert.equal(opened.outcome, 'Unanswered');
 });
+
+test('a count of the whole project may take minutes, unlike other requests', async () => {
+  const timers = new FakeTimers();
+  const slow: typeof fetch = (_, init) => new Promise((resolve, reject) => {
+    timers.after(100_000, () => resolve(Response.json({})));
+    init?.signal?.addEventListener('abort', () => reject(new Error('aborted')));
+  });
+  const wire = new Wire({ baseUrl: 'https://review.test', token: () => 'token', fetch: slow, timers });
+  for (const [method, path, isLost] of [
+    ['GET', 'prisma', false], ['GET', 'prisma/studies?limit=1', false], ['POST', 'prisma/reports', false], ['GET', 'prisma/reports', true], ['GET', 'studies', true],
+  ] as const)
+    assert.equal((await ended(timers, wire.exchange({ method, path: `/v1/projects/p/${path}` }))).lost, isLost, `${method} ${path}`);
+});

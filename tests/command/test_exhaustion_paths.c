@@ -16,6 +16,7 @@
 #include "../support/shared.h"
 #include "../support/store_fixture.h"
 #include "../support/typist.h"
+#include "runtime/private.h"
 
 enum { EACH_TIMES = 3, COMMANDS_MOST = 512 };
 
@@ -42,6 +43,7 @@ static bool fails_at(struct asked *asked, enum source source, int64_t at) {
     unsigned landed = scripted_counts(house.script).landed;
     int64_t *counter = counter_of(asked_call(twin), source);
     *counter = at;
+    evd_result_cache_expire(house.runtime->results, INT64_MAX); /* a hit would skip allocations */
     while (asked_piece(twin, &streamed)) {
     }
     bool failed = *counter == 0, wrote = scripted_counts(house.script).landed > landed;

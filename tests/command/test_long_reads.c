@@ -2,6 +2,7 @@
 #include "../support/behind.h"
 #include "../support/imports.h"
 #include "../support/review.h"
+#include "../support/scripted_store.h"
 
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/runtime/watermark.h"
@@ -268,7 +269,7 @@ START_TEST(later_pages_of_a_count_do_not_count_again) {
     furnish();
     free(review_studies(&house, 8 - FIXTURE_STUDIES));
     struct reply whole = list_page(EVD_FLOW_DATABASES, NULL, EVD_LIMIT_PAGE);
-    char *second = expect_page(&whole, NULL, 0, 3, true), *third = expect_page(&whole, second, 3, 3, false);
+    char *second = expect_page(&whole, NULL, 0, 3, false), *third = expect_page(&whole, second, 3, 3, false);
     ck_assert_ptr_null(expect_page(&whole, third, 6, 2, false));
     struct reply included = list_page(EVD_FLOW_NEW_REPORTS, second, 3); /* another list has another cache entry */
     ck_assert_uint_eq(json_array_size(json_object_get(included.body, "items")), 0);
@@ -277,7 +278,7 @@ START_TEST(later_pages_of_a_count_do_not_count_again) {
     free(expect_page(&whole, second, 3, 3, true));
     ck_assert_ptr_null(expect_page(&whole, third, 6, 2, false));
     second[2 * sizeof(evd_uuid)] = '\0'; /* as release 0.2.0 made it */
-    free(expect_page(&whole, second, 3, 3, true));
+    free(expect_page(&whole, second, 3, 3, false));
     free(review_studies(&house, 40));
     ck_assert_ptr_null(expect_page(&whole, third, 6, 2, false));
     reply_done(&included);
@@ -288,8 +289,97 @@ START_TEST(later_pages_of_a_count_do_not_count_again) {
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: long reads", held_long_reads_delay_no_save_no_role_change_and_no_other_project,
-              held_exports_delay_no_save, a_flow_counts_one_instant_however_long_it_takes,
+static void expect_flow(json_int_t records, bool is_counted) {
+    gate.scans = 0;
+    struct reply flow = ask_flow(session_ids(&house));
+    ck_assert_int_eq(records_of(&flow), records);
+    ck_assert_int_eq(gate.scans > 0, is_counted);
+}
+
+static void expect_checks(bool are_computed) {
+    gate.scans = 0;
+    streamed_done((struct streamed[]){review_export(&house, &evd_command_export_checks, EVD_LIMIT_PAGE)});
+    ck_assert_int_eq(gate.scans > 0, are_computed);
+}
+
+static void add_study(void) {
+    free(review_studies(&house, 1));
+}
+
+START_TEST(the_flow_and_the_checks_are_reused_until_their_project_changes) {
+    house_open(&house, 0);
+    furnish();
+    expect_flow(FIXTURE_STUDIES, true);
+    expect_checks(true);
+    struct reply other = ask_ok(&house, &evd_command_create_project, (struct evd_ids){0}, house.admin, command_id(2),
+                                "{\"name\":\"Other\"}");
+    expect_flow(FIXTURE_STUDIES, false);
+    expect_checks(false);
+    add_study();
+    expect_checks(true);
+    expect_flow(FIXTURE_STUDIES + 1, false); /* the checks counted it */
+    reply_done(&other);
+    house_close(&house);
+}
+END_TEST
+
+START_TEST(checks_that_a_write_overtook_are_not_reused) {
+    house_open(&house, 0);
+    furnish();
+    gate.meanwhile = add_study;
+    expect_checks(true);
+    expect_checks(true);
+    expect_checks(false);
+    house_close(&house);
+}
+END_TEST
+
+static void read_during_commit(void *self, const char *call, evd_collection in, size_t records) {
+    (void)records;
+    if (in != EVD_IN_STUDY || strcmp(call, "insert") != 0) return;
+    struct reply flow = ask_flow(session_ids(&house));
+    *(json_int_t *)self = records_of(&flow);
+}
+
+START_TEST(a_flow_includes_a_commit_that_is_visible_but_not_yet_acknowledged) {
+    json_int_t records = 0;
+    house_open(&house, 0);
+    furnish();
+    expect_flow(FIXTURE_STUDIES, true);
+    evd_store_observe(house.store, read_during_commit, &records);
+    add_study();
+    ck_assert_int_eq(records, FIXTURE_STUDIES + 1);
+    house_close(&house);
+}
+END_TEST
+
+START_TEST(no_flow_is_reused_while_a_commit_may_still_take_effect) {
+    enum { LANDS_WITHIN_MS = 5000 };
+    house_open_scripted(&house, 0);
+    furnish();
+    scripted_lands_within(house.script, LANDS_WITHIN_MS);
+    scripted_unknown(house.script, SCRIPTED_LOST_IN_THE_DARK, 1);
+    char *body = save_body(&house, NULL, 1, 1, "an answer");
+    struct reply saved = ask(&house, &evd_command_save, session_ids(&house), person(1), command_id(1), body);
+    ck_assert_int_eq(saved.code, EVD_OUTCOME_UNKNOWN);
+    expect_flow(FIXTURE_STUDIES, true);
+    expect_flow(FIXTURE_STUDIES, true);
+    evd_test_clock_advance(&house.clock, 2 * LANDS_WITHIN_MS);
+    house_run(&house);
+    expect_flow(FIXTURE_STUDIES, true);
+    expect_flow(FIXTURE_STUDIES, false);
+    reply_done(&saved);
+    free(body);
+    house_close(&house);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: long reads", no_flow_is_reused_while_a_commit_may_still_take_effect,
+              the_flow_and_the_checks_are_reused_until_their_project_changes,
+              checks_that_a_write_overtook_are_not_reused,
+              a_flow_includes_a_commit_that_is_visible_but_not_yet_acknowledged,
+              held_long_reads_delay_no_save_no_role_change_and_no_other_project, held_exports_delay_no_save,
+              a_flow_counts_one_instant_however_long_it_takes,
               a_frozen_report_ends_when_its_count_began_although_an_export_raised_the_watermark,
               a_caller_who_loses_the_role_during_the_count_is_refused, shutdown_ends_a_long_read,
               later_pages_of_a_count_do_not_count_again)

@@ -4,15 +4,17 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
 import { archive } from './support/archive.js';
 import { newKey, type Schemas } from './support/caller.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
 import { expectFlow, importCsv } from './support/flow.js';
+import { metric } from './support/locks.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
-import { verified } from './support/upgrade.js';
+import { stop, verified } from './support/upgrade.js';
 
 let daemon: Daemon;
 before(async () => { daemon = await Daemon.start(); });
@@ -36,6 +38,29 @@ async function idsByNumber(review: Review): Promise<(n: number) => string> {
   const { items }: Schemas['StudyPage'] = await body(review.admin.get(`${review.path}/studies`));
   return n => items.find(study => study.pmid === `${n}`)!.id;
 }
+
+test('a reused flow equals the counted one, and follows the writes of any daemon', async () => {
+  const review = await Review.create(daemon), get = (path: string) => review.admin.get(`${review.path}/${path}`);
+  await importCsv(review, search(1, 2));
+  const counted: Schemas['FlowView'] = await body(get('prisma?diagram=true'));
+  assert.deepEqual({ ...await body(get('prisma')), diagram: (await get('prisma.svg')).text }, counted);
+  const cutOfChecks = async () => [...(await get('checks')).headers].filter(([name]) => /as-of|consistency/.test(name));
+  const cut = await cutOfChecks();
+  assert.equal(cut.length, 2);
+  assert.deepEqual(await cutOfChecks(), cut);
+
+  const writer = process.env['EVIDENCED_TEST_STORE'] === 'mongodb' ? await daemon.beside() : daemon;
+  const response = await fetch(`${writer.api}${review.path}/prisma/steps`, {
+    method: 'POST', body: JSON.stringify({ kind: 'duplicates', count: 5 }),
+    headers: { 'Authorization': `Bearer ${review.admin.token}`, 'Content-Type': 'application/json', 'Idempotency-Key': newKey() },
+  });
+  assert.ok(response.ok, await response.text());
+  await expectFlow(review, { duplicates: 5 });
+  if (writer === daemon) return;
+  await stop(writer);
+  while (await metric([daemon], 'evidenced_instances') > 1) await setTimeout(50);
+  await expectFlow(review, { duplicates: 5 });
+});
 
 test('every record of a review in progress is counted and listed, and a frozen report outlasts later work', async () => {
   const review = await Review.create(daemon), { admin, path } = review, ada = await review.member('reviewer'), ben = await review.member('reviewer');

@@ -48,11 +48,19 @@ static double flow_ms(const struct reports *reports, const char *query) {
     return duration_ms;
 }
 
+/* So that the next flow is counted and not taken from the cache. */
+static void change_project(const struct reports *reports) {
+    json_t *receipt;
+    (void)request_ms(reports, "/steps", "{\"kind\":\"metaAnalysisReports\",\"count\":1}", &receipt);
+    json_decref(receipt);
+}
+
 static void *run_reader(void *self) {
     struct reports *reports = self;
-    do
+    do {
+        change_project(reports);
         (void)flow_ms(reports, "");
-    while (bench_now_ns() < reports->until_ns);
+    } while (bench_now_ns() < reports->until_ns);
     if (--reports->readers_left == 0) reports->is_done = true;
     return NULL;
 }
@@ -108,15 +116,18 @@ static void measure_freeze(const struct reports *reports) {
 
 void bench_long_reads(const struct bench_setting *setting) {
     const char *size = getenv("BENCH_REPORT_SCALE");
-    if (!bench_wants(setting, "report-save")) return;
+    if (!bench_wants(setting, "report-save") && !bench_wants(setting, "report-flow")) return;
     struct bench_savers *savers = bench_savers_new(setting, "report");
     struct reports reports = {.http = bench_http_asker(savers->process)};
     import(savers->process, &reports, size == NULL ? DEFAULT_ROWS : (unsigned)strtoul(size, NULL, 10));
     double imported_mib = bench_process_figures(savers->process).peak_mib;
-    bench_row("report-flow", flow_ms(&reports, ""), "ms", NAN, NAN, NAN);
+    double counted_ms = flow_ms(&reports, ""), again_ms = flow_ms(&reports, "");
+    bench_row("report-flow", counted_ms, "ms", NAN, NAN, NAN);
+    bench_row("report-flow-again", again_ms, "ms", counted_ms, again_ms / counted_ms, NAN);
+    change_project(&reports);
     measure_pages(&reports);
     measure_freeze(&reports);
-    measure_saves(setting, savers, &reports);
+    if (bench_wants(setting, "report-save")) measure_saves(setting, savers, &reports);
     bench_row("report-memory", bench_process_figures(savers->process).peak_mib, "MiB", imported_mib, NAN, NAN);
     bench_savers_free(savers);
 }

@@ -13,7 +13,7 @@ export type WireOptions = {
   token: (renew: boolean) => string | Promise<string>;
   fetch?: typeof fetch;
   timers?: Timers;
-  /** How long one attempt may take; the service answers within 10 s. */
+  /** How long one attempt may take. The default is 40 s, and 10 minutes for requests that count a whole project. */
   attemptMs?: number;
 };
 
@@ -50,6 +50,9 @@ class NotSent extends Error {
 export const lostBy = (cause: unknown): Exchange => ({ lost: true, isSent: !(cause instanceof NotSent), cause });
 
 const ATTEMPT_MS = 40_000;
+const LONG_READ_MS = 600_000;
+/** The service sets these no deadline, and a retry would only queue behind the first attempt. */
+const LONG_READ = /^(GET .*\/(prisma|prisma\/studies|readiness|link-suggestions|agreement)|POST .*\/prisma\/reports)(\?|$)/;
 const KEEPALIVE_LENGTH = 20_000; // at most three bytes each; browsers allow 64 KiB for all such requests together
 
 function problemOf(type: string, json: unknown): AnyProblem | null {
@@ -92,7 +95,7 @@ export class Wire {
   /** The whole answer. An aborted signal makes it lost. */
   async exchange(sent: Sent, signal?: AbortSignal): Promise<Exchange> {
     const limit = new AbortController();
-    const most = sent.attemptMs ?? this.#options.attemptMs ?? ATTEMPT_MS;
+    const most = sent.attemptMs ?? this.#options.attemptMs ?? (LONG_READ.test(`${sent.method} ${sent.path}`) ? LONG_READ_MS : ATTEMPT_MS);
     const give = this.timers.after(most, () => limit.abort(new Error('the request timed out')));
     const stop = () => limit.abort(signal?.reason);
     signal?.addEventListener('abort', stop, { once: true });

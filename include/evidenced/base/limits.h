@@ -32,9 +32,7 @@
 #define EVD_LIMIT_BACKOFF_FIRST_MS   2
 #define EVD_LIMIT_BACKOFF_LARGEST_MS 250
 #define EVD_LIMIT_LANE_CALLS         64
-#define EVD_LIMIT_QUEUE_WAIT_MS      250   /* for a worker; when somebody waits longer, it is overloaded */
-#define EVD_LIMIT_QUEUE_CALM_MS      2000  /* until nobody had to be turned away for so long */
-#define EVD_LIMIT_QUEUE_OVERLOAD_MS  30000 /* at most: clients that retry at once can look like an overload */
+#define EVD_LIMIT_QUEUE_WAIT_MS      250 /* for a worker; when somebody waits longer, it is overloaded */
 #define EVD_LIMIT_CLOCK_AHEAD_MS     60000
 #define EVD_LIMIT_READ_KEYS          24000 /* keys of one read call */
 #define EVD_LIMIT_WRITES             36000 /* records of one commit */
@@ -43,7 +41,7 @@
 /* Long reads. */
 #define EVD_LIMIT_WORKERS_PER_SHARE  4 /* one in so many may run a long read, and as many a step of a paged read */
 #define EVD_LIMIT_RESULT_CACHE_BYTES (32 * EVD_MIB)
-#define EVD_LIMIT_RESULT_CACHE_MS    300000
+#define EVD_LIMIT_RESULT_CACHE_MS    3600000
 
 /* Definitions. */
 #define EVD_LIMIT_NAME_BYTES      400

@@ -1,8 +1,8 @@
 /*
- * Results of long reads, kept for a few minutes so that the later pages of a list need not compute them again.
+ * Results of long reads, kept so that later pages and later requests need not compute them again.
  *
- * An id must determine its bytes, so nothing is ever invalidated. The cache is bounded and belongs to one process:
- * every lookup may miss.
+ * An id, together with a revision where one is given, must determine the bytes, so nothing is ever invalidated. The
+ * cache is bounded and belongs to one process: every lookup may miss.
  */
 #ifndef EVIDENCED_RUNTIME_RESULT_CACHE_H
 #define EVIDENCED_RUNTIME_RESULT_CACHE_H
@@ -14,6 +14,18 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
 
 /** Up to `most_bytes` from the offset on, in the attempt's arena. Empty after a miss, and at or beyond the end. */
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes);
+
+/**
+ * A number for the state of the project that a view's snapshot shows. It ignores drafts, notices and statistics.
+ * 0 if the project may have changed since, beside other daemons, inside a reader scope, and for commands that write.
+ */
+uint64_t evd_call_revision(const struct evd_call *call);
+
+/** Copies a result of the call's revision, in place of that of an earlier one. Does nothing without a revision. */
+void evd_result_cache_put_current(struct evd_call *call, evd_uuid id, struct evd_text result);
+
+/** The whole result of the call's revision, copied to `arena`. Empty after a miss. */
+struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id, struct evd_arena *arena);
 
 /** For the runtime. */
 struct evd_result_cache *evd_result_cache_new(void);

@@ -15,6 +15,7 @@ struct evd_flow_time {
 /**
  * Count the whole project in a long read, as an update if the request names `previous`. The result is in
  * call->parts.arenas[0], so it does not outlast one run of a stream. Malformed if `previous` is unknown or too late.
+ * A view reuses the count while the project is unchanged, so `rules` must be those of the request at time.studies.
  */
 struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,
                                        struct evd_flow_time time);

@@ -14,6 +14,7 @@ operations:
     summary: Get the PRISMA flow
     description: |
       Counted from one snapshot of the project. Unfinished work has counts of its own, so the numbers always add up.
+    query: {diagram: Also return the SVG of the same count as `diagram`.}
     response: {report: null, flow: {complete: true, profiles: [], counts: [{key: database_results, label: Databases, n: 1194, unlisted: 18, parts: [{label: MEDLINE, n: 1194}]}], studiesDigest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855}}
   GetFlowSvg:
     tag: Reports
@@ -31,7 +32,7 @@ operations:
     tag: Reports
     summary: List the studies behind a count
     description: |
-      In id order, with their current titles. The first page counts the project, and later pages continue that count. After five minutes, or on another daemon, they continue in a new count.
+      In id order, with their current titles. The first page counts the project, and later pages continue that count. After an hour, or on another daemon, they continue in a new count.
     query: {count: The count's key. The default is `new_reports`., part: Only the source or reason with this label.}
     response: {items: [{studyId: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5, title: Aspirin and early recurrence, records: 1}], next: null}
   FreezeFlow:
@@ -95,6 +96,7 @@ operations:
     response: {questions: [{question: blinding, label: Blinding, items: 0, unanimous: 0, percentAgreement: null, fleissKappa: null, pairs: []}]}
 
 members:
+  diagram: The SVG of this flow, if it was requested.
   retrieval: The full text's retrieval status, if one was recorded.
   sourceType: The kind of source.
   supersedes: The step that this one corrects.

@@ -5,6 +5,7 @@
 #include "evidenced/runtime/result_cache.h"
 
 static const struct evd_parameter report_parameter = {.name = "report", .kind = EVD_PARAMETER_UUID};
+static const struct evd_parameter diagram_parameter = {.name = "diagram", .kind = EVD_PARAMETER_FLAG};
 static const struct evd_parameter count_parameter = {
     .name = "count", .kind = EVD_PARAMETER_CHOICE, .values = evd_flow_keys};
 static const struct evd_parameter part_parameter = {
@@ -49,6 +50,18 @@ static void show_report(struct evd_call *call, const struct evd_record *record, 
                                                                              .digest = report->digest};
 }
 
+static struct evd_text render(struct evd_call *call, void (*write_flow)(const struct evd_flow *, struct evd_buffer *)) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, evd_call_arena(call), 8 * EVD_KIB);
+    write_flow(((const struct evd_flow_reads *)call->state)->flow, &out);
+    return evd_buffer_text(&out);
+}
+
+static struct evd_text render_svg(struct evd_call *call) {
+    const struct evd_flow_report *report = ((const struct evd_flow_reads *)call->state)->report;
+    return render(call, report == NULL || report->fits_wide_fonts ? evd_flow_write_svg : evd_flow_write_svg_for_arial);
+}
+
 static void json_derive(struct evd_call *call) {
     const struct evd_flow_reads *state = call->state;
     struct evd_flow_view view = {.flow = state->flow};
@@ -56,35 +69,29 @@ static void json_derive(struct evd_call *call) {
         view.report = EVD_NEW(evd_call_arena(call), struct evd_flow_report_view);
         show_report(call, &state->report->base, 0, view.report);
     }
+    if (evd_call_argument(call, &diagram_parameter).number != 0) view.diagram = render_svg(call);
     evd_call_receipt(call, &evd_type_flow_view, &view);
 }
 
-static void render(struct evd_call *call, void (*write_flow)(const struct evd_flow *, struct evd_buffer *)) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, evd_call_arena(call), 8 * EVD_KIB);
-    write_flow(((const struct evd_flow_reads *)call->state)->flow, &out);
-    call->receipt = evd_buffer_text(&out);
-}
-
 static void svg_derive(struct evd_call *call) {
-    const struct evd_flow_report *report = ((const struct evd_flow_reads *)call->state)->report;
-    render(call, report == NULL || report->fits_wide_fonts ? evd_flow_write_svg : evd_flow_write_svg_for_arial);
+    call->receipt = render_svg(call);
 }
 
 static void csv_derive(struct evd_call *call) {
-    render(call, evd_flow_write_csv);
+    call->receipt = render(call, evd_flow_write_csv);
 }
 
-#define FLOW_VIEW(name, extension)                                                                                     \
+#define FLOW_VIEW(name, extension, ...)                                                                                \
     EVD_VIEW(name, EVD_FLOW_PATH extension, EVD_CAN_EXPORT),                                                           \
-        .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS, &report_parameter), .parse = flow_parse,    \
+        .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS, __VA_ARGS__), .parse = flow_parse,          \
         .read = flow_read, .refuse = evd_flow_refuse
 
-const struct evd_command evd_command_get_flow = {FLOW_VIEW("GetFlow", ""), .answer = &evd_type_flow_view,
-                                                 .derive = json_derive};
-const struct evd_command evd_command_get_flow_svg = {
-    FLOW_VIEW("GetFlowSvg", ".svg"), .content_type = "image/svg+xml; charset=utf-8", .derive = svg_derive};
-const struct evd_command evd_command_get_flow_csv = {FLOW_VIEW("GetFlowCsv", ".csv"),
+const struct evd_command evd_command_get_flow = {FLOW_VIEW("GetFlow", "", &report_parameter, &diagram_parameter),
+                                                 .answer = &evd_type_flow_view, .derive = json_derive};
+const struct evd_command evd_command_get_flow_svg = {FLOW_VIEW("GetFlowSvg", ".svg", &report_parameter),
+                                                     .content_type = "image/svg+xml; charset=utf-8",
+                                                     .derive = svg_derive};
+const struct evd_command evd_command_get_flow_csv = {FLOW_VIEW("GetFlowCsv", ".csv", &report_parameter),
                                                      .content_type = "text/csv; charset=utf-8", .derive = csv_derive};
 
 /*

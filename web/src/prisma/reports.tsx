@@ -22,9 +22,7 @@ export function PrismaPage() {
   const asOf = useAsOf();
   const query = report ? { report } : { previous, asOf };
   const svg = () => api.file('/prisma.svg', {}, query);
-  const page = useRead(['prisma', query], () =>
-    Promise.all([api.get('/prisma', {}, query), svg().then((file) => file.text())]),
-  );
+  const page = useRead(['prisma', query], () => api.get('/prisma', {}, { ...query, diagram: true }));
   async function freeze(name: string) {
     const request = { path: { project: api.project }, query: { previous, asOf }, body: { name } };
     const intent = `${api.project} freeze ${previous} ${asOf}`;
@@ -52,7 +50,7 @@ export function PrismaPage() {
       {!report && !asOf && <ChecksNote />}
       {!report && <FlowScope />}
       <Loaded from={page}>
-        {([{ flow, report: frozen }, diagram]) => (
+        {({ flow, report: frozen, diagram = '' }) => (
           <Card
             title={frozen?.name}
             actions={frozen && <Button onClick={() => setReport(undefined)}>Show current numbers</Button>}

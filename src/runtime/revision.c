@@ -1,0 +1,72 @@
+#include "runtime/revision.h"
+
+#include "evidenced/base/clock.h"
+#include "runtime/private.h"
+
+#include <assert.h>
+#include <stdatomic.h>
+
+static size_t bucket_of(evd_uuid project) {
+    return ((size_t)project.bytes[14] << 8U | project.bytes[15]) % EVD_REVISION_BUCKETS;
+}
+
+/* No cached result depends on these. Most are written while people merely type or look at pages. */
+static bool is_ignored(evd_collection in) {
+    return in >= EVD_COLLECTION_OUTSIDE || in == EVD_IN_COMMAND_LEDGER || in == EVD_IN_STREAM_TICKETS ||
+           in == EVD_IN_SESSION_DRAFT || in == EVD_IN_INBOX_ITEM || in == EVD_IN_PENDING_PROGRESS ||
+           in == EVD_IN_STAGE_TOTALS;
+}
+
+static struct evd_commit_counter *counter_of_writes(const struct evd_call *call) {
+    struct evd_revisions *revisions = &call->runtime->revisions;
+    struct evd_commit_counter *counter = NULL;
+    for (size_t i = 0; i < call->writes->count; i++) {
+        const struct evd_key *key = &call->writes->items[i].key;
+        if (key->in == EVD_IN_PERSON) return &revisions->shared; /* the checks compare names */
+        if (is_ignored(key->in)) continue;
+        if (!evd_uuid_equal(key->project, call->ids.project)) return &revisions->shared;
+        counter = &revisions->projects[bucket_of(key->project)];
+    }
+    return counter;
+}
+
+void evd_revision_begin_commit(struct evd_call *call) {
+    assert(call->reads->committing == NULL);
+    call->reads->committing = counter_of_writes(call);
+    if (call->reads->committing != NULL) call->reads->committing->begun++;
+}
+
+void evd_revision_end_attempt(struct evd_call *call) {
+    struct evd_commit_counter *counter = call->reads == NULL ? NULL : call->reads->committing;
+    if (counter == NULL) return;
+    if (call->outcome.code == EVD_OUTCOME_UNKNOWN) {
+        const struct evd_runtime_options *options = &call->runtime->options;
+        int64_t until_ms = evd_clock_monotonic_ms(options->clock) + evd_store_lands_within_ms(options->store);
+        int64_t known_ms = counter->unknown_until_ms;
+        while (known_ms < until_ms)
+            if (atomic_compare_exchange_weak(&counter->unknown_until_ms, &known_ms, until_ms)) break;
+    }
+    counter->ended++;
+}
+
+/* 0 during a commit: other readers can see its writes before it returns. */
+static uint64_t revision_of(const struct evd_commit_counter *counter, int64_t now_ms) {
+    uint64_t ended = counter->ended;
+    return counter->begun == ended && now_ms >= counter->unknown_until_ms ? ended + 1 : 0;
+}
+
+uint64_t evd_revision_get(const struct evd_runtime *runtime, evd_uuid project) {
+    const struct evd_runtime_fleet *fleet = runtime->options.fleet;
+    const struct evd_revisions *revisions = &runtime->revisions;
+    if (fleet != NULL && !fleet->is_alone(fleet->self)) return 0;
+    int64_t now_ms = evd_clock_monotonic_ms(runtime->options.clock);
+    uint64_t own = revision_of(&revisions->projects[bucket_of(project)], now_ms);
+    uint64_t shared = revision_of(&revisions->shared, now_ms);
+    /* All three only rise. The epoch accounts for a daemon that joined, wrote and left. */
+    return own == 0 || shared == 0 ? 0 : own + shared + (uint64_t)revisions->epoch;
+}
+
+uint64_t evd_call_revision(const struct evd_call *call) {
+    uint64_t revision = call->reads->revision;
+    return revision == evd_revision_get(call->runtime, call->ids.project) ? revision : 0;
+}
