@@ -26,11 +26,12 @@ def load(database, path):
 
 
 def measure(database, query):
+    match = f"-journal : ({query})"  # as in the daemon, a term without a field does not match the journal
     times = []
     for _ in range(ROUNDS):
         start = time.perf_counter()
-        database.execute("SELECT * FROM words(?) ORDER BY rowid LIMIT 50", [query]).fetchall()
-        (total,) = database.execute("SELECT count(*) FROM words(?)", [query]).fetchone()
+        database.execute("SELECT * FROM words(?) ORDER BY rowid LIMIT 50", [match]).fetchall()
+        (total,) = database.execute("SELECT count(*) FROM words(?)", [match]).fetchone()
         times.append(time.perf_counter() - start)
     return {"query": query, "total": total, "ms": 1000 * statistics.median(times)}
 
