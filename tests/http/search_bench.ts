@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { newKey } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
@@ -61,7 +62,7 @@ async function medianMs(work: () => Promise<unknown>): Promise<number> {
 
 /** Without the contract checks of the tests' caller, which would be timed too. */
 async function request(review: Review, path: string, csv?: string): Promise<string> {
-  const headers = { 'Authorization': `Bearer ${review.admin.token}`, ...csv && { 'Content-Type': 'text/csv', 'Idempotency-Key': crypto.randomUUID() } };
+  const headers = { 'Authorization': `Bearer ${review.admin.token}`, ...csv && { 'Content-Type': 'text/csv', 'Idempotency-Key': newKey() } };
   const response = await fetch(review.daemon.api + review.path + path, { headers, ...csv && { method: 'POST', body: csv } });
   const text = await response.text();
   assert.ok(response.ok, text);
