@@ -34,6 +34,7 @@ static const char schema[] =
     "CREATE INDEX by_alias ON alias (alias);"
     "CREATE VIRTUAL TABLE words USING fts5 (" EVD_SEARCH_COLUMN_NAMES
     ", content = '', columnsize = 0, tokenize = 'ascii');"
+    "INSERT INTO words (words, rank) VALUES ('automerge', 8);" /* batches are small: rewrite them less often */
     "COMMIT;";
 
 /* The SQL function matched(number). */

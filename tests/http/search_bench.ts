@@ -36,7 +36,7 @@ const QUERIES = [
 
 function csvOf(studies: number): string {
   const rows = Array.from({ length: studies }, (_, i) => [
-    words(14), words(240), `${rareWord()} A; ${rareWord()} B; ${rareWord()} C`, `Journal ${WORDS[1000 + i % 500]}`, 1990 + i % 35, `10.1000/${i}`,
+    words(14), words(240), `${rareWord()} A; ${rareWord()} B; ${rareWord()} C`, `Journal ${i % 500}`, 1990 + i % 35, `10.1000/${i}`,
   ]);
   return `title,abstract,authors,journal,year,doi\n${rows.join('\n')}\n`;
 }

@@ -1,6 +1,6 @@
 /*
  * The job that writes the study index; see workflow/study_feed.h. A visit seals the newest change in its first run, and
- * takes one batch up to there in each further run. It is a view, so `derive` has only what no failover can take back.
+ * then takes one batch of each feed per run. It is a view, so `derive` has only what no failover can take back.
  */
 #include "commands/support.h"
 #include "evidenced/domain/results/as_of.h"
@@ -44,7 +44,7 @@ static evd_stamp stamp_to_seal(struct evd_call *call, const struct evd_feed_prog
 
 static void read_batch(struct evd_call *call, struct indexing *state, const struct evd_workflow *workflow) {
     size_t batch = evd_call_batch_size(call, BATCH);
-    for (enum evd_feed feed = EVD_FEED_STAGES; feed <= EVD_FEED_CITATIONS && state->changes.count == 0; feed++) {
+    for (enum evd_feed feed = EVD_FEED_STAGES; feed <= EVD_FEED_CITATIONS; feed++) {
         struct evd_feed_page page = evd_feed_read(call, feed, &state->progress.cursors[feed], batch);
         while (page.count > 0 && page.records[page.count - 1]->stamp > evd_job_run_of(call)->sealed)
             page.count--;
@@ -53,7 +53,7 @@ static void read_batch(struct evd_call *call, struct indexing *state, const stru
         evd_feed_changes_add(&state->changes, page, workflow, evd_call_arena(call));
         evd_feed_progress_advance(&state->progress, feed, (struct evd_feed_cursor){last->stamp, last->id});
     }
-    state->yields = state->changes.count == batch && evd_indexing_yields(call);
+    state->yields = state->changes.count >= batch && evd_indexing_yields(call);
 }
 
 static void index_read(struct evd_call *call) {
