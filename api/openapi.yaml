@@ -7624,7 +7624,7 @@ paths:
             type: string
         - name: details
           in: query
-          description: Add `stages` and `tags` to each study.
+          description: Add `stages` and `tags` to each study, and with `query` its `hits`.
           schema:
             type: boolean
             default: false
@@ -7699,6 +7699,452 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/study-list.csv:
+    get:
+      operationId: exportStudyListCsv
+      tags:
+        - Exports
+      summary: Export a filtered list with its tags
+      description: |-
+        The studies that ListStudies gives for these filters, in the order they were added, with the columns of `references.csv` and
+        the `tags` that the caller sees. It does not use the index, so it is complete during indexing.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: query
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/PoolStage"
+        - name: outcome
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - Pending
+              - Included
+              - Excluded
+              - Conflict
+        - name: vote
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - include
+              - maybe
+              - exclude
+              - none
+        - name: gold
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - none
+              - any
+              - current
+              - outdated
+              - queried
+        - name: tag
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - name: import
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            format: uuid
+        - name: removed
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "studyId,title,tags\r
+
+                8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,Check the dose"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportStudyListCsv
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/study-list.xlsx:
+    get:
+      operationId: exportStudyListXlsx
+      tags:
+        - Exports
+      summary: Export a filtered list as a workbook
+      description: |-
+        The table of `study-list.csv`, with the limits of `references.xlsx`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: query
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/PoolStage"
+        - name: outcome
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - Pending
+              - Included
+              - Excluded
+              - Conflict
+        - name: vote
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - include
+              - maybe
+              - exclude
+              - none
+        - name: gold
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - none
+              - any
+              - current
+              - outdated
+              - queried
+        - name: tag
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - name: import
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            format: uuid
+        - name: removed
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportStudyListXlsx
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/study-list.ris:
+    get:
+      operationId: exportStudyListRis
+      tags:
+        - Exports
+      summary: Export a filtered list as RIS
+      description: |-
+        The records of `references.ris` for the rows of `study-list.csv`, with the tags in `LB`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: query
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/PoolStage"
+        - name: outcome
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - Pending
+              - Included
+              - Excluded
+              - Conflict
+        - name: vote
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - include
+              - maybe
+              - exclude
+              - none
+        - name: gold
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            enum:
+              - none
+              - any
+              - current
+              - outdated
+              - queried
+        - name: tag
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - name: import
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+            format: uuid
+        - name: removed
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: boolean
+            default: false
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/x-research-info-systems:
+              schema:
+                type: string
+              example: "TY  - JOUR\r
+
+                TI  - Aspirin and early recurrence\r
+
+                LB  - Check the dose\r
+
+                ER  -"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportStudyListRis
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -12112,6 +12558,111 @@ paths:
         - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/tags:
+    post:
+      operationId: tagStudies
+      tags:
+        - Tags
+      summary: Add or remove a tag on several studies
+      description: |-
+        AddTag or RemoveTag for up to 200 studies, in one transaction.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TagStudiesRequest"
+            example:
+              studyIds:
+                - d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+              name: Animal study
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TagStudiesReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                skipped: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: TagStudies
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
     get:
       operationId: getProjectTags
       tags:
@@ -45279,6 +45830,29 @@ components:
           $ref: "#/components/schemas/DraftContentInput"
           description: Changes since the base version.
       additionalProperties: false
+    QueryHit:
+      type: object
+      description: A place in a study's text that matches the query.
+      required:
+        - field
+        - start
+        - end
+      properties:
+        field:
+          type: string
+          maxLength: 20
+          x-max-bytes: 20
+          description: "`title`, `abstract`, `authors`, `keywords` or `journal`."
+        start:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its offset in UTF-16 code units, from 0.
+        end:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The offset after it.
     QueryPage:
       type: object
       description: A page of queries.
@@ -49613,6 +50187,13 @@ components:
           items:
             $ref: "#/components/schemas/TagView"
           description: "With `details`: the tags that the caller sees."
+        hits:
+          type: array
+          maxItems: 250
+          items:
+            $ref: "#/components/schemas/QueryHit"
+          description: In a list with `query` and `details`, the first 50 places in each field that match a term which is not
+            negated.
     TagList:
       type: object
       description: Tags, sorted by name.
@@ -49640,6 +50221,58 @@ components:
           type: string
           pattern: ^[0-9]{1,20}$
           description: A hybrid logical clock value, as a decimal string.
+    TagStudiesReceipt:
+      type: object
+      description: The tags were stored.
+      required:
+        - commandId
+        - stamp
+        - skipped
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        skipped:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 200
+          description: How many of the studies are unknown, removed or merged, and were left alone.
+    TagStudiesRequest:
+      type: object
+      description: A tag and the studies to change.
+      required:
+        - studyIds
+        - name
+      properties:
+        studyIds:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: The studies.
+        name:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The tag's name.
+        shared:
+          type:
+            - boolean
+            - "null"
+          description: Show it to the other members.
+        remove:
+          type:
+            - boolean
+            - "null"
+          description: Remove the caller's tag instead of adding it.
+      additionalProperties: false
     TagView:
       type: object
       description: A tag. Tags of several members with one name are shown once.

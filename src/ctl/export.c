@@ -4,6 +4,7 @@
 #include "file.h"
 #include "progress.h"
 #include "say.h"
+#include "study_filters.h"
 
 #include "ask.h"
 #include "evidenced/base/buffer.h"
@@ -26,6 +27,7 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     for (size_t i = 0; i < sizeof of_flow / sizeof *of_flow; i++)
         if (evd_ctl_has(ctl, of_flow[i]))
             evd_ctl_query(&target, evd_ctl_options[of_flow[i]].name, evd_text_from(evd_ctl_value(ctl, of_flow[i])));
+    evd_ctl_study_filters_add(ctl, &target);
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
     if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
     evd_buffer_add_byte(&target, '\0');
@@ -221,6 +223,21 @@ const struct evd_ctl_verb evd_ctl_verb_export_references = {
     .summary = "Export a project's studies, with their ids, as CSV, XLSX or RIS.",
     .example = "evidencectl export references -o studies.ris",
     .run = references,
+};
+
+static enum evd_ctl_exit matches(struct evd_ctl *ctl) {
+    return stream_references(ctl, EVD_CTL_PATH_STUDY_LIST_CSV, EVD_CTL_PATH_STUDY_LIST_XLSX,
+                             EVD_CTL_PATH_STUDY_LIST_RIS);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_matches = {
+    .name = "export matches",
+    .operands = "",
+    .takes = (EXPORTING & ~EVD_CTL_TAKES(AS_OF)) | EVD_CTL_STUDY_FILTERS | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(RIS),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the studies that match a query and filters, with their tags, as CSV, XLSX or RIS.",
+    .example = "evidencectl export matches --query 'aspirin NOT rats' -o aspirin.ris",
+    .run = matches,
 };
 
 #define PROFILES (EVD_CTL_TAKES(SCREENING) | EVD_CTL_TAKES(ELIGIBILITY))

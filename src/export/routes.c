@@ -23,7 +23,6 @@
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
 #define FLOW       &evd_parameter_as_of, EVD_FLOW_PARAMETERS
 #define UPDATE     FLOW, &evd_parameter_previous
-#define RIS_TYPE   "application/x-research-info-systems; charset=utf-8"
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
 #define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
 #define SVG(...)   .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(__VA_ARGS__)
@@ -52,8 +51,8 @@ EXPORT(analysis_script, "ExportAnalysisScript", FORM("analysis.R"), analysis_scr
        .content_type = "text/plain; charset=utf-8", .query = EVD_QUERY(&evd_parameter_as_of));
 EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(&evd_parameter_as_of));
 EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(&evd_parameter_as_of));
-EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris, .content_type = RIS_TYPE,
-       .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
+EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris,
+       .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
        CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable));
@@ -67,8 +66,8 @@ EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "a
                           &evd_parameter_files));
 EXPORT(included_csv, "ExportIncludedCsv", "exports/included-studies.csv", included, CSV(FLOW));
 EXPORT(included_xlsx, "ExportIncludedXlsx", "exports/included-studies.xlsx", included, XLSX(FLOW));
-EXPORT(included_ris, "ExportIncludedRis", "exports/included-studies.ris", included_ris, .content_type = RIS_TYPE,
-       .query = EVD_QUERY(&evd_parameter_bom, FLOW));
+EXPORT(included_ris, "ExportIncludedRis", "exports/included-studies.ris", included_ris,
+       .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(&evd_parameter_bom, FLOW));
 EXPORT(excluded_csv, "ExportExcludedCsv", "exports/excluded-studies.csv", excluded, CSV(UPDATE));
 EXPORT(excluded_xlsx, "ExportExcludedXlsx", "exports/excluded-studies.xlsx", excluded, XLSX(UPDATE));
 EXPORT(methods, "ExportMethods", "exports/methods.txt", methods, .content_type = "text/plain; charset=utf-8",

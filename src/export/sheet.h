@@ -8,15 +8,13 @@
 #define EVIDENCED_SRC_EXPORT_SHEET_H
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/export/file_types.h"
 #include "evidenced/formats/csv_write.h"
 #include "evidenced/runtime/call.h"
 
 #include <stdio.h>
 
-#define EVD_EXPORT_CSV_TYPE  "text/csv; charset=utf-8; header=present"
-#define EVD_EXPORT_XLSX_TYPE "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-
-extern const struct evd_parameter evd_parameter_bom, evd_parameter_readable;
+extern const struct evd_parameter evd_parameter_readable;
 
 /* Lives in the call's arena, which closes its files. */
 struct evd_export_sheet {

@@ -82,20 +82,26 @@ static struct evd_text write_start(struct evd_sheet_writer *writer, const char *
     return evd_text_print(arena, EVD_CELL_CONTINUATION EVD_TEXT_FMT, column, EVD_TEXT_ARG(rest));
 }
 
-static size_t reference_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study,
+                              const struct evd_texts *tags) {
     struct evd_text continuations[EVD_REFERENCE_COLUMNS] = {{0}};
-    page->writer.csv.is_reversible = true;
+    writer->csv.is_reversible = true;
     for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++) {
-        struct evd_text cell = evd_reference_cell(entry->study, i, page->writer.csv.buffer->arena);
+        struct evd_text cell = evd_reference_cell(study, i, writer->csv.buffer->arena);
         if (strcmp(evd_reference_column_name(i), "year") == 0)
-            evd_sheet_number(&page->writer, cell);
+            evd_sheet_number(writer, cell);
         else
-            continuations[i] = write_start(&page->writer, evd_reference_column_name(i), cell);
+            continuations[i] = write_start(writer, evd_reference_column_name(i), cell);
     }
+    if (tags != NULL) evd_sheet_list(writer, *tags);
     for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++)
         while (continuations[i].size_bytes > 0)
-            continuations[i] = write_start(&page->writer, evd_reference_column_name(i), continuations[i]);
-    evd_sheet_end_row(&page->writer);
+            continuations[i] = write_start(writer, evd_reference_column_name(i), continuations[i]);
+    evd_sheet_end_row(writer);
+}
+
+static size_t reference_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
+    evd_export_reference_row(&page->writer, entry->study, NULL);
     return 1;
 }
 

@@ -133,7 +133,7 @@ static void write_extended_fields(const struct evd_study *study, struct evd_text
     write_value(NULL, EVD_REFERENCE_SUPPLEMENT_PATHS, study->supplement_paths, out);
 }
 
-void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out) {
+void evd_reference_write_labelled_ris(const struct evd_study *study, struct evd_text label, struct evd_buffer *out) {
     static const char *const tags[EVD_REFERENCE_FIELDS] = {
         [EVD_REFERENCE_TITLE] = "TI", [EVD_REFERENCE_ABSTRACT] = "AB", [EVD_REFERENCE_AUTHORS] = "AU",
         [EVD_REFERENCE_YEAR] = "PY",  [EVD_REFERENCE_JOURNAL] = "T2",  [EVD_REFERENCE_DOI] = "DO",
@@ -147,5 +147,10 @@ void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *o
         write_value(tags[field], field, evd_reference_cell(study, field + 1, out->arena), out);
     write_extended_fields(study, type, out);
     if (study->labels.count > 0) write_exact_note("labels", labels_cell(study, out->arena), out);
+    if (label.size_bytes > 0) (void)write_tag("LB", EVD_REFERENCE_KEYWORDS, label, out);
     evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
+}
+
+void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out) {
+    evd_reference_write_labelled_ris(study, EVD_TEXT(""), out);
 }

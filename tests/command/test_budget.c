@@ -192,6 +192,13 @@ static void pin_tags(void) {
                 "get membership 1\nget commandLedger 1\nget study 1\nget studyTags 1\nget tagNames 1\n"
                 "insert commandLedger 1\nreplace studyTags 1\nreplace tagNames 1\n");
     reply_done(&reply);
+    char study[EVD_UUID_TEXT_BYTES + 1], request[128];
+    evd_uuid_format(house.study, study);
+    (void)snprintf(request, sizeof request, "{\"name\":\"T\",\"studyIds\":[\"%s\",\"%s\"]}", study, study);
+    reply = pin(&evd_command_tag_studies, (struct evd_ids){.project = house.project}, person(1), request,
+                "get membership 1\nget commandLedger 1\nget study 1\nget studyTags 1\nget tagNames 1\n"
+                "insert commandLedger 1\nreplace studyTags 1\nreplace tagNames 1\n");
+    reply_done(&reply);
 }
 
 static struct reply pin_on_session(const struct evd_command *command, char *body, const char *expected) {
@@ -506,7 +513,10 @@ static void pin_exports(void) {
     const struct evd_command *const *table = evd_command_table(&count);
     evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
     for (size_t i = 0; i < count; i++)
-        if (strstr(table[i]->path, "/exports/") != NULL || table[i] == &evd_command_export_checks)
+        if (strstr(table[i]->path, "/exports/study-list.") != NULL)
+            pin_view(table[i], session_ids(&house), house.admin,
+                     "get membership 1\nscan study 2\n" TWO_STAGES "get form 2\nget studyTags 2\n");
+        else if (strstr(table[i]->path, "/exports/") != NULL || table[i] == &evd_command_export_checks)
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nscan study 2\nscan form 2\nscan profile 0\nscan stage 2\nscan "
                      "deletedDefinition 0\n");

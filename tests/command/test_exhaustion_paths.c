@@ -113,6 +113,10 @@ static void set_up(void) {
     ask_for(&evd_command_add_tag, ids, house.admin, 977001, "{\"name\":\"T\"}");
     view(&evd_command_get_study_tags, ids, house.admin);
     view(&evd_command_get_project_tags, ids, house.admin);
+    char study[EVD_UUID_TEXT_BYTES + 1], request[128];
+    evd_uuid_format(ids.study, study);
+    (void)snprintf(request, sizeof request, "{\"name\":\"T\",\"studyIds\":[\"%s\"]}", study);
+    ask_for(&evd_command_tag_studies, (struct evd_ids){.project = ids.project}, house.admin, 977003, request);
     ask_for(&evd_command_remove_tag, ids, house.admin, 977002, "{\"name\":\"T\"}");
 }
 
@@ -156,6 +160,9 @@ static void look_at_sessions(const char *version) {
                                                        &evd_command_export_references_csv,
                                                        &evd_command_export_references_xlsx,
                                                        &evd_command_export_references_ris,
+                                                       &evd_command_export_study_list_csv,
+                                                       &evd_command_export_study_list_xlsx,
+                                                       &evd_command_export_study_list_ris,
                                                        &evd_command_export_manifest,
                                                        &evd_command_export_answers_long,
                                                        &evd_command_export_studies,

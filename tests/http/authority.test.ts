@@ -77,7 +77,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // further limits: sign_in.test.ts
     'getAccount', 'setPassword', 'createDeviceLink', 'revokeSignInLinks', 'endBrowserSession', 'setSignInAddress', 'confirmSignInAddress', 'removeSignInAddress',
   ]],
-  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'tagStudies', 'exportStudyListCsv', 'exportStudyListXlsx', 'exportStudyListRis', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // project roles do not matter: server.test.ts
     'getServer', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
   ]],

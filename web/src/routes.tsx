@@ -33,6 +33,7 @@ import { InboxPage } from './inbox/inbox';
 import { NextPage } from './work/next';
 import { ScreenPage } from './screening/screen';
 import { WorkPage } from './work/work';
+import { ScreenListPage } from './screening/list-page';
 import { MyVotesPage } from './screening/my-votes';
 import { IncludedPage, StudiesPage } from './studies/studies-page';
 import { StudyPage } from './studies/study-page';
@@ -59,6 +60,7 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'work', page: WorkPage, label: 'My work' },
       { path: 'next/:stage', page: NextPage, parent: 'work' },
       { path: 'screen/:stage/:study', page: ScreenPage, parent: 'work' },
+      { path: 'screen-list/:stage', page: ScreenListPage, parent: 'studies' },
       { path: 'votes/:stage', page: MyVotesPage, parent: 'work' },
       { path: 'extract/:stage/:study', page: ExtractPage, parent: 'work' },
       { path: 'studies', page: StudiesPage, label: 'Studies' },

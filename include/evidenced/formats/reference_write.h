@@ -16,4 +16,7 @@ struct evd_text evd_reference_cell(const struct evd_study *study, size_t column,
 
 void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out);
 
+/** The same with `label`, unless it is empty, in LB. The reader ignores that. */
+void evd_reference_write_labelled_ris(const struct evd_study *study, struct evd_text label, struct evd_buffer *out);
+
 #endif

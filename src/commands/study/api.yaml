@@ -30,8 +30,35 @@ operations:
       query: Only studies that match this query (docs/api/search.md), or whose identifier it is. Empty, it matches all. At most 4,000 bytes. Not with `q`.
       sort: The order; `title` by default. Titles and authors are compared by their first 64 bytes, without case, accents and punctuation.
       descending: Reverse the order.
-      details: Add `stages` and `tags` to each study.
+      details: Add `stages` and `tags` to each study, and with `query` its `hits`.
     response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, version: 1, stamp: "117203451199488005", title: Aspirin in acute stroke, year: 2019, doi: 10.1000/182, metadataVersion: 0, forms: []}], next: null}
+  ExportStudyListCsv:
+    tag: Exports
+    summary: Export a filtered list with its tags
+    description: |
+      The studies that ListStudies gives for these filters, in the order they were added, with the columns of `references.csv` and
+      the `tags` that the caller sees. It does not use the index, so it is complete during indexing.
+    query: &listFilters
+      query: As in ListStudies.
+      outcome: As in ListStudies.
+      vote: As in ListStudies.
+      gold: As in ListStudies.
+      tag: As in ListStudies.
+      import: As in ListStudies.
+      removed: As in ListStudies.
+    response: "studyId,title,tags\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,Check the dose\r\n"
+  ExportStudyListXlsx:
+    tag: Exports
+    summary: Export a filtered list as a workbook
+    description: The table of `study-list.csv`, with the limits of `references.xlsx`.
+    query: *listFilters
+    response: "(binary)"
+  ExportStudyListRis:
+    tag: Exports
+    summary: Export a filtered list as RIS
+    description: The records of `references.ris` for the rows of `study-list.csv`, with the tags in `LB`.
+    query: *listFilters
+    response: "TY  - JOUR\r\nTI  - Aspirin and early recurrence\r\nLB  - Check the dose\r\nER  - \r\n"
   GetStudy:
     tag: Studies
     summary: Read a study
@@ -103,9 +130,15 @@ types:
   study_row:
     echoed: true
     description: One study as a source lists it. A title or an identifier is needed.
+  query_hit:
+    description: A place in a study's text that matches the query.
+    members:
+      field: "`title`, `abstract`, `authors`, `keywords` or `journal`."
+      start: Its offset in UTF-16 code units, from 0.
+      end: The offset after it.
   study_view:
     description: A study.
-    members: {title: The title; null when only an identifier is known., removed: Present when the study was merged into another or removed., stages: "With `details`. Only administrators and reconcilers get the stages that the study is not in.", tags: "With `details`: the tags that the caller sees."}
+    members: {hits: "In a list with `query` and `details`, the first 50 places in each field that match a term which is not negated.", title: The title; null when only an identifier is known., removed: Present when the study was merged into another or removed., stages: "With `details`. Only administrators and reconcilers get the stages that the study is not in.", tags: "With `details`: the tags that the caller sees."}
 
 members:
   volume: The journal's volume.

@@ -71,17 +71,30 @@ static struct evd_uuids identified_read(struct evd_call *call, struct evd_text t
     return ids;
 }
 
-/* An identifier need not be a valid query. */
-static struct evd_outcome read_text(struct selecting *state, struct evd_text text) {
-    struct evd_arena *arena = evd_call_arena(state->call);
+struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_filter *ret_filter) {
+    struct evd_argument text = evd_call_argument(call, &evd_parameter_query);
+    struct evd_text_filter filter = {.is_given = text.count > 0 && evd_text_trim(text.texts[0]).size_bytes > 0};
     struct evd_search_error error = {0};
-    if (evd_text_trim(text).size_bytes == 0) return evd_ok();
-    const struct evd_search_query *tree = state->result.query = evd_search_query_parse(text, arena, &error);
-    state->query.match = tree == NULL ? evd_text_from("") : evd_search_query_fts5(tree, arena);
-    state->query.also = identified_read(state->call, text);
-    if (tree != NULL || state->query.also.count > 0) return evd_ok();
-    return (struct evd_outcome){
-        .code = EVD_MALFORMED, .detail = error.message, .members = EVD_TEXT("\"parameter\":\"query\"")};
+    if (filter.is_given) {
+        filter.tree = evd_search_query_parse(text.texts[0], evd_call_arena(call), &error);
+        filter.identified = identified_read(call, text.texts[0]);
+    }
+    if (error.position > 0 && filter.identified.count == 0)
+        return (struct evd_outcome){
+            .code = EVD_MALFORMED, .detail = error.message, .members = EVD_TEXT("\"parameter\":\"query\"")};
+    *ret_filter = filter;
+    return evd_ok();
+}
+
+static struct evd_outcome read_text(struct selecting *state) {
+    struct evd_text_filter text = {0};
+    struct evd_outcome outcome = evd_text_filter_read(state->call, &text);
+    if (!text.is_given) return outcome;
+    state->result.query = text.tree;
+    state->query.match =
+        text.tree == NULL ? evd_text_from("") : evd_search_query_fts5(text.tree, evd_call_arena(state->call));
+    state->query.also = text.identified;
+    return outcome;
 }
 
 static struct evd_uuids ids_of(struct evd_call *call, const struct evd_index_hit *hits, size_t count) {
@@ -197,7 +210,7 @@ struct evd_selection evd_selection_read(struct evd_call *call, const struct evd_
     struct selecting state = {.call = call};
     struct evd_selection *result = &state.result;
     result->refusal = evd_study_filter_of(call, workflow, &state.filter);
-    if (result->refusal.code == EVD_OK && text.count > 0) result->refusal = read_text(&state, text.texts[0]);
+    if (result->refusal.code == EVD_OK) result->refusal = read_text(&state);
     if (result->refusal.code != EVD_OK) return *result;
     use_filter(&state);
     result->has_total = text.count > 0 && call->page.cursor.bytes == NULL;

@@ -22,6 +22,16 @@ struct evd_selection {
     const struct evd_search_query *query; /* NULL: none */
 };
 
+/* What `query` selects: the studies that match the tree, and those whose identifier it is. */
+struct evd_text_filter {
+    bool is_given;                       /* if not, every study */
+    const struct evd_search_query *tree; /* NULL for an identifier that is no valid query */
+    struct evd_uuids identified;
+};
+
+/** Malformed for a syntax error. Fetches. */
+struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_filter *ret_filter);
+
 /** Does the request have one of these parameters, or `stage` without `state`? */
 bool evd_selection_is_wanted(const struct evd_call *call);
 

@@ -2,6 +2,7 @@
  * Studies: bibliographic fields, and for each form the counts and the caller's own entry. What other reviewers did is
  * shown only to who may see it.
  */
+#include "commands/study/hits.h"
 #include "commands/study/selection.h"
 #include "commands/support.h"
 #include "commands/tag/show.h"
@@ -320,6 +321,8 @@ static void list_derive(struct evd_call *call) {
         if (wanted == 0 || pool_state_of(call, examined - 1) == (enum evd_pool_state)wanted)
             items[shown++] = view_of(call, study, state->definitions[examined - 1]);
     }
+    for (size_t i = 0; state->selection.query != NULL && wants_details(call) && i < shown; i++)
+        evd_study_view_add_hits(&items[i], state->selection.query, evd_call_arena(call));
     page->more |= examined < page->count;
     page->count = examined;
     struct evd_study_page response = {.items = {items, shown},

@@ -16,6 +16,12 @@ operations:
     description: Also removes it from the studies that were merged into this one. Succeeds if the caller has no such tag.
     request: {name: Check the dose}
     response: *tagged
+  TagStudies:
+    tag: Tags
+    summary: Add or remove a tag on several studies
+    description: AddTag or RemoveTag for up to 200 studies, in one transaction.
+    request: {studyIds: [d1c2b3a4-9586-8776-a594-b3c2d1e0f011], name: Animal study}
+    response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", skipped: 0}
   GetStudyTags:
     tag: Tags
     summary: Read a study's tags
@@ -36,6 +42,12 @@ types:
     members: {name: The tag's name.}
   tag_receipt:
     description: The tags were stored.
+  tag_studies_request:
+    description: A tag and the studies to change.
+    members: {studyIds: The studies., name: The tag's name., shared: Show it to the other members., remove: Remove the caller's tag instead of adding it.}
+  tag_studies_receipt:
+    description: The tags were stored.
+    members: {skipped: "How many of the studies are unknown, removed or merged, and were left alone."}
   tag_view:
     description: A tag. Tags of several members with one name are shown once.
     members: {name: The tag's name., shared: "For the caller's tag, whether the caller shares it; otherwise true.", own: The caller has this tag.}

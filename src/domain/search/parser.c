@@ -245,10 +245,29 @@ static struct evd_search_query *parse_query(struct parser *parser, unsigned fiel
 }
 // NOLINTEND(misc-no-recursion)
 
+/* Ovid's "1 or 2" and EBSCO's "S1 AND S2". */
+static bool combines_line_numbers(const struct evd_search_token *token) {
+    bool has_operator = false;
+    for (; token->kind != TOKEN_END; token++) {
+        struct evd_text digits = token->text;
+        uint64_t line;
+        (void)take(&digits, "S");
+        if (token->kind == TOKEN_AND || token->kind == TOKEN_OR || token->kind == TOKEN_NOT)
+            has_operator = true;
+        else if (token->kind != TOKEN_OPEN && token->kind != TOKEN_CLOSE &&
+                 (token->kind != TOKEN_WORD || digits.size_bytes >= YEAR_DIGITS || !evd_text_to_u64(digits, &line)))
+            return false;
+    }
+    return has_operator;
+}
+
 const struct evd_search_query *evd_search_query_parse(struct evd_text text, struct evd_arena *arena,
                                                       struct evd_search_error *ret_error) {
     struct parser parser = {.source = {.arena = arena}};
     parser.token = evd_search_tokenize(&parser.source, text);
+    if (combines_line_numbers(parser.token))
+        fail(&parser, parser.source.text,
+             "refers to lines of a search history. Write out their terms, or put the numbers in quotes.");
     const struct evd_search_query *query = parse_query(&parser, 0);
     if (parser.token->kind != TOKEN_END) fail(&parser, parser.token->text, "was never opened.");
     if (parser.source.error.position > 0) {

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { StudyText } from '../ui/study';
 import { ScreeningFullText } from '../viewer/screening-full-text';
+import { hitMatcher } from '../studies/hits';
 import { StudyTags } from '../studies/study-tags';
 import { useBallot, type BallotOptions } from './ballot';
 import { BallotFields } from './ballot-fields';
@@ -40,7 +41,7 @@ export function Desk({ study, children, onNotRetrieved, ...options }: Props) {
         {/* Whatever is added to `.documents`, such as a full text, stands beside the study where there is room.
  Children of StudyText stand under its title. */}
         <div class="documents">
-          <StudyText study={study} matcher={highlights.matcher} />
+          <StudyText study={study} matcher={highlights.shown ? hitMatcher(study, highlights.matcher) : undefined} />
           <ScreeningFullText
             study={study}
             profile={options.profile.id}

@@ -10,14 +10,17 @@ import { Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { Desk } from './desk';
 import { REFRESH_MS } from './highlights';
+import { ListEnd } from './list-end';
+import { ListProgress } from './list-progress';
 import { LiveProgress } from './live-progress';
+import type { PickedList } from './picked-list';
 import { StudyQueue } from './study-queue';
 import { UndoButton } from './undo-button';
 
-function useStudyQueue(stage: Schemas['StageView']): StudyQueue {
+function useStudyQueue(stage: Schemas['StageView'], list?: PickedList): StudyQueue {
   const { api } = useProject();
   const redraw = useRedraw();
-  const queue = useMemo(() => new StudyQueue(api, stage, redraw), [api, stage.id]);
+  const queue = useMemo(() => new StudyQueue(api, stage, redraw, list), [api, stage.id, list]);
   useLayoutEffect(() => {
     queue.load();
     return () => queue.close();
@@ -44,9 +47,9 @@ function useProfile(id: string): Loading<Schemas['ProfileView']> {
   return profile;
 }
 
-export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
+export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?: PickedList }) {
   const { link } = useProject();
-  const queue = useStudyQueue(stage);
+  const queue = useStudyQueue(stage, list);
   const { current, end, steps } = queue;
   const profile = useProfile(stage.profileId!);
   useLayoutEffect(() => {
@@ -67,7 +70,11 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
       lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
       actions={
         <>
-          <LiveProgress stage={stage.id} version={steps.length} />
+          {list ? (
+            <ListProgress list={list} done={steps.length} />
+          ) : (
+            <LiveProgress stage={stage.id} version={steps.length} />
+          )}
           <a href={link('votes', stage.id)}>My votes</a>
         </>
       }
@@ -89,6 +96,10 @@ export function QueuePage({ stage }: { stage: Schemas['StageView'] }) {
             </Note>
           )}
         </Desk>
+      ) : !current && list?.isFinished ? (
+        <ListEnd list={list} skipped={steps.filter(({ choice }) => choice === 'skip').length}>
+          {last && <UndoButton onUndo={undo} />}
+        </ListEnd>
       ) : (
         <Loaded<unknown>
           from={current ? profile : { value: end, error: queue.error, reload: async () => queue.load() }}

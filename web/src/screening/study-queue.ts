@@ -2,6 +2,7 @@
 import type { Claim, Schemas, VoteInput, Votes } from '@evidenced/client';
 import { Failure, ok, problemOf, type ProjectApi } from '../api';
 import type { Entered } from './ballot';
+import type { PickedList } from './picked-list';
 import { choiceOf, type Decision, type VoteChoice } from './vote';
 
 export type QueuedStudy = {
@@ -45,6 +46,8 @@ export class StudyQueue {
     readonly api: ProjectApi,
     readonly stage: Schemas['StageView'],
     readonly onChange: () => void,
+    /** Supplies the studies in place of the stage's own order. */
+    readonly list?: PickedList,
   ) {}
 
   load({ includeSkipped = false } = {}): void {
@@ -155,6 +158,8 @@ export class StudyQueue {
 
   #wantsMore(): boolean {
     if (this.#isClosed) return false;
+    // A claim by id does not give way to colleagues, so none is taken ahead.
+    if (this.list) return !this.current && !this.error && !this.list.isFinished;
     if (!this.current) return !this.end && !this.error;
     // Where the stage has a form too, what comes next depends on the vote.
     return !this.stage.formId && !this.#isExhausted && this.#ahead.length < AHEAD;
@@ -183,6 +188,11 @@ export class StudyQueue {
   async #fetch(ahead: boolean): Promise<void> {
     const { client, project } = this.api;
     if (!ahead) await client.votes.settled();
+    if (this.list) {
+      const picked = await this.list.claimNext();
+      picked?.claim.stop();
+      return picked && this.#add(picked.record, picked.claim);
+    }
     const unsent = client.votes.list(project).filter(({ stage }) => stage === this.stage.id);
     const except = [...this.#loadedIds(), ...unsent.map(({ study }) => study), ...(this.#skippedAgain ?? [])];
     const { claim, receipt } = ok(
@@ -201,12 +211,16 @@ export class StudyQueue {
   }
 
   async #enqueue(claim: Claim): Promise<void> {
-    const { studyId: study, skipNotes } = claim.view;
+    const { studyId: study } = claim.view;
     const record = await this.api.get('/studies/{study}', { study }).catch((error: unknown) => {
       if (!problemOf(error, 'NotFound')) throw error;
     });
-    if (!record || this.#loadedIds().includes(study)) return;
-    const queued = { record, claim, initial: { notes: skipNotes }, turn: Promise.resolve() };
+    if (record) this.#add(record, claim);
+  }
+
+  #add(record: Schemas['StudyView'], claim: Claim): void {
+    if (this.#loadedIds().includes(record.id)) return;
+    const queued = { record, claim, initial: { notes: claim.view.skipNotes }, turn: Promise.resolve() };
     if (this.#isClosed) return void this.#leave(queued);
     this.#isExhausted = false;
     this.#ahead.push(queued);

@@ -58,15 +58,13 @@ export function FilterBar({ filters, stage, onChange }: Props) {
         {...bound('tag')}
       />
       <FilterSelect label="Source" any="Any" options={sources} {...bound('import')} />
-      {!filters['q'] && (
-        <FilterSelect
-          label="Order"
-          any="Title, A to Z"
-          value={order in ORDERS ? order : ''}
-          options={Object.entries(ORDERS)}
-          onChange={(choice) => onChange({ sort: choice.split(' ')[0], descending: choice.split(' ')[1] })}
-        />
-      )}
+      <FilterSelect
+        label="Order"
+        any="Title, A to Z"
+        value={order in ORDERS ? order : ''}
+        options={Object.entries(ORDERS)}
+        onChange={(choice) => onChange({ sort: choice.split(' ')[0], descending: choice.split(' ')[1] })}
+      />
     </div>
   );
 }

@@ -15,17 +15,29 @@ export const NO_FILTERS: Filters = {
   tag: '',
   import: '',
   removed: '',
-  q: '',
+  query: '',
 };
 
 export const isFiltered = (filters: Filters): boolean => Object.keys(NO_FILTERS).some((name) => filters[name]);
 
-/** A search has an order of its own. */
-export function queryOf(filters: Filters): Query {
-  const names = [...Object.keys(NO_FILTERS), ...(filters['q'] ? [] : ['sort', 'descending'])];
-  const given = names.filter((name) => filters[name]).map((name) => [name, filters[name]]);
-  return { ...(!filters['q'] && { sort: 'title' }), ...Object.fromEntries(given), details: true };
+function given(filters: Filters, names: string[]): Record<string, string> {
+  return Object.fromEntries(names.flatMap((name) => (filters[name] ? [[name, filters[name]]] : [])));
 }
+
+/** What chooses the studies, without their order. */
+export const selectionOf = (filters: Filters) => given(filters, Object.keys(NO_FILTERS));
+
+/** The filters as the query of a console address. */
+export const addressOf = (filters: Filters): string => `?${new URLSearchParams(given(filters, Object.keys(filters)))}`;
+
+/** Even an empty `query` asks for the total. */
+export const queryOf = (filters: Filters): Query => ({
+  query: '',
+  sort: 'title',
+  ...selectionOf(filters),
+  ...given(filters, ['sort', 'descending']),
+  details: true,
+});
 
 /** The stage whose inclusions are the review's included studies. `stages` are in workflow order. */
 export const lastScreening = (stages: Stage[]): Stage | undefined => stages.filter((stage) => stage.profileId).at(-1);
@@ -37,10 +49,9 @@ export const RESULTS: Record<Schemas['ScreeningResult'], string> = {
   Pending: 'Undecided',
 };
 
-/** How many studies match, where a stage's totals say so. */
-export function totalOf(filters: Filters, progress?: Schemas['StageProgress']): number | undefined {
-  const { stage, outcome, ...rest } = filters;
-  if (!stage || !progress?.complete || isFiltered(rest)) return undefined;
+/** How many of a stage's studies have this outcome, or any if it is empty. */
+export function totalOf(outcome: string, progress: Schemas['StageProgress']): number | undefined {
+  if (!progress.complete) return undefined;
   if (!outcome) return progress.studies;
   if (!progress.screening) return undefined;
   const { included, excluded, conflict, pending, untouched } = progress.screening;

@@ -1,8 +1,10 @@
 import type { Ref } from 'preact';
 import { useProject } from '../context';
 import { titleOf } from '../ui/format';
+import { Highlighted } from '../ui/highlighted';
 import { Badge } from '../ui/layout';
 import type { Stage, Study } from './filters';
+import { excerptOf, hitMatcher } from './hits';
 import { furthestStage, OUTSIDE } from './status';
 import { StatusBadge } from './status-badge';
 
@@ -12,21 +14,34 @@ type Props = { study: Study; index: number; stage?: Stage; measure: Ref<HTMLTabl
 export function StudyRow({ study, index, stage, measure }: Props) {
   const { stages, link } = useProject();
   const shown = stage ?? furthestStage(study, stages);
+  const matcher = hitMatcher(study);
+  const excerpt = excerptOf(study);
   return (
     <tr ref={measure} data-index={index} aria-rowindex={index + 2}>
       <td>
         <a href={link('studies', study.id)} dir="auto">
-          {titleOf(study)}
+          <Highlighted text={titleOf(study)} matcher={matcher} />
         </a>
+        {excerpt && (
+          <small class="clamped" dir="auto">
+            <Highlighted {...excerpt} />
+          </small>
+        )}
         <div class="row tight">
-          {study.journal && <small>{study.journal}</small>}
+          {study.journal && (
+            <small>
+              <Highlighted text={study.journal} matcher={matcher} />
+            </small>
+          )}
           {study.tags?.map(({ name }) => (
             <span class="tag">{name}</span>
           ))}
         </div>
       </td>
       <td>
-        <small class="clamped">{study.authors}</small>
+        <small class="clamped">
+          <Highlighted text={study.authors ?? ''} matcher={matcher} />
+        </small>
       </td>
       <td>{study.year}</td>
       <td>

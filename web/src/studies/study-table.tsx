@@ -27,7 +27,7 @@ export function StudyTable({ listKey, studies, stage, filters, onChange, hasMore
     if ((last?.index ?? 0) + ROWS_AHEAD >= studies.length) loadMore?.();
   });
 
-  const sort = filters['q'] ? undefined : (filters['sort'] ?? 'title');
+  const sort = filters['sort'] ?? 'title';
   const direction = filters['descending'] ? 'descending' : 'ascending';
   const sortBy = (column: string) =>
     onChange({ sort: column, descending: sort === column && !filters['descending'] ? 'true' : '' });
@@ -37,13 +37,9 @@ export function StudyTable({ listKey, studies, stage, filters, onChange, hasMore
         <tr aria-rowindex={1}>
           {Object.entries(COLUMNS).map(([column, label]) => (
             <th scope="col" aria-sort={sort === column ? direction : undefined}>
-              {sort ? (
-                <button type="button" class="quiet" onClick={() => sortBy(column)}>
-                  {label}
-                </button>
-              ) : (
-                label
-              )}
+              <button type="button" class="quiet" onClick={() => sortBy(column)}>
+                {label}
+              </button>
             </th>
           ))}
           <th scope="col">Status</th>

@@ -21,6 +21,7 @@ export function useStudies(filters: Filters) {
   return {
     key: JSON.stringify([api.project, query]),
     studies: list.data?.pages.flatMap((page) => page.items),
+    total: list.data?.pages[0]?.total,
     indexing: list.data?.pages.some((page) => page.indexing),
     error: list.error,
     hasMore: list.hasNextPage,

@@ -1,6 +1,8 @@
 import type { TermMatch } from './terms';
 
-export type Matcher = (text: string) => TermMatch[];
+/** One of the project's terms, or a hit of a search. */
+export type Mark = Omit<TermMatch, 'kind'> & { kind: TermMatch['kind'] | 'hit' };
+export type Matcher = (text: string) => Mark[];
 
 /** The text with its terms marked. The two kinds differ in sign and underline as well as in colour. */
 export function Highlighted({ text, matcher }: { text: string; matcher?: Matcher }) {

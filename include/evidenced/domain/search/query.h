@@ -18,7 +18,7 @@ enum {
 enum evd_search_kind { EVD_SEARCH_PHRASE, EVD_SEARCH_YEARS, EVD_SEARCH_AND, EVD_SEARCH_OR, EVD_SEARCH_NOT };
 
 struct evd_search_term {
-    struct evd_text word; /* folded */
+    struct evd_text word; /* folded, terminated */
     bool is_prefix;
     struct evd_search_term *next;
 };

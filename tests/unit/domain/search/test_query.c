@@ -96,6 +96,7 @@ static const struct {
     {"exp Stroke/", 5, "subject heading"},
     {"'heart attack'", 1, "double quotes"},
     {"#1 AND #2", 1, "history"},
+    {"(1 or 2) and 13", 1, "history"},
     {"or/1-3", 1, "history"},
     {"titel:stroke", 1, "field"},
     {"TS=(a)", 1, "field"},

@@ -1,0 +1,86 @@
+/* Exports a filtered list with its tags. It tests every stored study, so an index that lags cannot leave one out. */
+#include "commands/study/selection.h"
+#include "commands/tag/show.h"
+#include "evidenced/export/tagged_list.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/listing.h"
+#include "evidenced/workflow/study_update.h"
+
+struct exporting {
+    struct evd_outcome refusal;
+    struct evd_tagged_rows rows;
+};
+
+static bool matches_text(const struct evd_text_filter *text, const struct evd_study *study, struct evd_arena *arena) {
+    if (!text->is_given || evd_uuids_contain(text->identified, study->base.id)) return true;
+    struct evd_arena_mark mark = evd_arena_mark(arena);
+    bool matches = text->tree != NULL && evd_search_query_matches(text->tree, study, arena);
+    evd_arena_rewind(arena, mark);
+    return matches;
+}
+
+static struct evd_texts names_of(struct evd_tag_list list, struct evd_arena *arena) {
+    struct evd_texts names = {EVD_NEW_ARRAY(arena, struct evd_text, list.tags.count), list.tags.count};
+    for (size_t i = 0; i < names.count; i++)
+        names.items[i] = list.tags.items[i].name;
+    return names;
+}
+
+static void choose(struct evd_call *call, const struct evd_study_filter *filter, const struct evd_text_filter *text,
+                   struct evd_tagged_rows rows) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuids ids = {EVD_NEW_ARRAY(arena, evd_uuid, rows.count), rows.count}; /* a nil id reads as missing */
+    for (size_t i = 0; i < rows.count; i++)
+        if (matches_text(text, rows.items[i].study, arena)) ids.items[i] = rows.items[i].study->base.id;
+    const struct evd_study **studies = evd_study_filter_read(call, filter, ids);
+    const struct evd_tags *tags = evd_tags_read(call, studies, rows.count);
+    for (size_t i = 0; i < rows.count; i++) {
+        if (studies[i] == NULL) continue;
+        rows.items[i].is_chosen = true;
+        rows.items[i].tags = names_of(evd_tags_show(call, filter->workflow, studies[i], tags[i]), arena);
+    }
+}
+
+static void export_read(struct evd_call *call) {
+    struct exporting *state = EVD_CALL_STATE(call, exporting);
+    struct evd_study_filter filter;
+    struct evd_text_filter text;
+    state->rows = evd_tagged_list_read(call);
+    state->refusal = evd_study_filter_of(call, evd_workflow_read(call), &filter);
+    if (state->refusal.code == EVD_OK) state->refusal = evd_text_filter_read(call, &text);
+    if (state->refusal.code == EVD_OK) choose(call, &filter, &text, state->rows);
+}
+
+static struct evd_outcome export_refuse(struct evd_call *call) {
+    const struct exporting *state = call->state;
+    return state->refusal.code != EVD_OK ? state->refusal : evd_tagged_list_refuse(call);
+}
+
+static void export_derive(struct evd_call *call) {
+    const struct exporting *state = call->state;
+    evd_tagged_list_send(call, state->rows);
+}
+
+#define FILTERS &evd_parameter_query, &evd_parameter_stage, EVD_FILTER_PARAMETERS
+#define LIST_EXPORT(name, extension)                                                                                   \
+    EVD_VIEW(name, "/v1/projects/{project}/exports/study-list." extension, EVD_CAN_READ),                              \
+        .streamed = true, .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED), .parse = evd_study_filter_check,          \
+        .read = export_read, .refuse = export_refuse, .derive = export_derive
+
+const struct evd_command evd_command_export_study_list_csv = {
+    LIST_EXPORT("ExportStudyListCsv", "csv"),
+    .content_type = EVD_EXPORT_CSV_TYPE,
+    .query = EVD_QUERY(FILTERS, &evd_parameter_spreadsheet, &evd_parameter_bom),
+};
+
+const struct evd_command evd_command_export_study_list_xlsx = {
+    LIST_EXPORT("ExportStudyListXlsx", "xlsx"),
+    .content_type = EVD_EXPORT_XLSX_TYPE,
+    .query = EVD_QUERY(FILTERS),
+};
+
+const struct evd_command evd_command_export_study_list_ris = {
+    LIST_EXPORT("ExportStudyListRis", "ris"),
+    .content_type = EVD_EXPORT_RIS_TYPE,
+    .query = EVD_QUERY(FILTERS, &evd_parameter_bom),
+};
