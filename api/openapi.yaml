@@ -41029,6 +41029,9 @@ components:
           format: int64
           minimum: 0
           description: How many of its records the count includes.
+        retracted:
+          type: boolean
+          description: The study has a `retraction`, or its title or keywords mark it as retracted.
     FlowStudyPage:
       type: object
       description: A page of the studies behind a count.
@@ -43500,6 +43503,9 @@ components:
         retrieval:
           $ref: "#/components/schemas/RetrievalStatus"
           description: The full text's retrieval status, if one was recorded.
+        retracted:
+          type: boolean
+          description: The study has a `retraction`, or its title or keywords mark it as retracted.
     MissingFullTextPage:
       type: object
       description: One page of studies without a report.
@@ -49807,6 +49813,9 @@ components:
           type: boolean
           description: It has passed screening and the main report has not, so nobody extracts the study. For administrators and
             reconcilers.
+        retracted:
+          type: boolean
+          description: The study has a `retraction`, or its title or keywords mark it as retracted.
     StudyReportList:
       type: object
       description: The reports of one study.

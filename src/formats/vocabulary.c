@@ -376,8 +376,8 @@ static struct evd_text in_english(struct evd_text name) {
                                               {"网址", "link"},
                                               {"来源库", "itemtype"}};
     struct evd_text chinese = strip(name);
-    chinese = tail(chinese, span_letters(chinese));
-    chinese = tail(chinese, span(chinese, " -_"));
+    while (is_letter(char_at(chinese, 0)) || is_among(char_at(chinese, 0), " -_"))
+        chinese = tail(chinese, 1);
     for (size_t i = 0; (uint8_t)char_at(chinese, 0) > 0x7F && i < sizeof headings / sizeof *headings; i++)
         if (is_listed(chinese, headings[i][0])) return evd_text_from(headings[i][1]);
     return name;

@@ -40,6 +40,7 @@ for (const title of [`RETRACTED: ${TITLE}`, `RETRACTED ARTICLE: ${TITLE}`, `${TI
     await importText(review, `title,doi\n${TITLE},10.5555/honey\n`);
     const { id } = await importText(review, `title,doi\n"${title}",10.5555/honey\n`);
     assert.deepEqual(await marks(), [[TITLE, true]]);
+    assert.equal((await body(review.admin.get(`${review.path}/missing-full-texts`))).items[0].retracted, true);
     await body(review.admin.ask('POST', `${review.path}/imports/${id}/undo`, { headers: { Prefer: 'wait=30' } }));
     assert.deepEqual(await marks(), [[TITLE, undefined]]);
   });

@@ -1,6 +1,7 @@
 /* The studies that need a full text and have no report: as a list, and as RIS for a reference manager. */
 #include "commands/support.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/formats/reference_write.h"
 #include "evidenced/workflow/study_update.h"
@@ -63,6 +64,7 @@ static void list_derive(struct evd_call *call) {
         if (!state->is_missing[examined]) continue;
         items[count++] = (struct evd_missing_full_text){.id = study->base.id,
                                                         .title = study->title,
+                                                        .is_retracted = evd_study_is_retracted(study),
                                                         .authors = study->authors,
                                                         .year = study->year,
                                                         .journal = study->journal,

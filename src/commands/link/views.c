@@ -1,5 +1,6 @@
 /* The reports of one study. */
 #include "commands/support.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
@@ -7,8 +8,11 @@
 #include "evidenced/workflow/study_update.h"
 
 static struct evd_study_report view_of(const struct evd_study *study) {
-    return (struct evd_study_report){
-        .id = study->base.id, .title = study->title, .year = study->year, .main = evd_link_main(study)};
+    return (struct evd_study_report){.id = study->base.id,
+                                     .title = study->title,
+                                     .is_retracted = evd_study_is_retracted(study),
+                                     .year = study->year,
+                                     .main = evd_link_main(study)};
 }
 
 static void reports_read(struct evd_call *call) {

@@ -1,6 +1,7 @@
 /* The current or a frozen PRISMA flow in each format, the studies behind a count, and the list of frozen reports. */
 #include "commands/report/report.h"
 #include "commands/support.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/formats/flow_write.h"
 #include "evidenced/runtime/result_cache.h"
 
@@ -207,9 +208,11 @@ static void studies_derive(struct evd_call *call) {
     const struct listing *state = call->state;
     struct evd_flow_study *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_flow_study, state->page.count);
     for (size_t i = 0; i < state->page.count; i++)
-        items[i] = (struct evd_flow_study){.study = state->items[i].id,
-                                           .title = ((const struct evd_study *)state->studies[i])->title,
-                                           .records = state->items[i].records};
+        items[i] =
+            (struct evd_flow_study){.study = state->items[i].id,
+                                    .title = ((const struct evd_study *)state->studies[i])->title,
+                                    .is_retracted = evd_study_is_retracted((const struct evd_study *)state->studies[i]),
+                                    .records = state->items[i].records};
     if (state->page.more) evd_result_cache_put(call, list_id(call, state->flow), state->counted);
     const struct evd_value next[] = {{.kind = EVD_VALUE_UUID, .uuid = state->flow},
                                      {.kind = EVD_VALUE_I64, .i64 = (int64_t)(state->first + state->page.count)}};
