@@ -1,4 +1,5 @@
 /* Checks of each study's screening and its place in the flow. This pass also labels the studies that findings name. */
+#include "evidenced/domain/people/password.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
@@ -23,15 +24,20 @@ struct study_page {
     struct evd_uuid_map names; /* of the voters so far */
 };
 
-/* Empty if the person has none. */
-static struct evd_text name_of(struct evd_call *call, struct study_page *page, evd_uuid id) {
-    struct evd_text *name = evd_uuid_map_get(&page->names, id);
+struct name {
+    struct evd_text text;
+    evd_uuid key; /* nil: the person has no name */
+};
+
+static struct name name_of(struct evd_call *call, struct study_page *page, evd_uuid id) {
+    struct name *name = evd_uuid_map_get(&page->names, id);
     if (name != NULL) return *name;
     const struct evd_person *person;
     EVD_WANT(call, PERSON, id, &person);
     evd_reader_fetch(call);
-    name = EVD_NEW(evd_call_arena(call), struct evd_text);
-    if (person != NULL && person->name.size_bytes > 0) *name = evd_text_trim(person->name);
+    name = EVD_NEW(evd_call_arena(call), struct name);
+    if (person != NULL && person->name.size_bytes > 0)
+        *name = (struct name){evd_text_trim(person->name), evd_person_name_key(person->name, evd_call_arena(call))};
     evd_uuid_map_put(&page->names, id, name);
     return *name;
 }
@@ -43,13 +49,13 @@ static void check_names(struct evd_call *call, struct study_page *page, evd_uuid
             /* In a fixed order, so that two spellings of the name give one finding. */
             const evd_uuid pair[] = {people.items[i], people.items[k]};
             if (evd_uuid_compare(pair[0], pair[1]) >= 0) continue;
-            struct evd_text name = name_of(call, page, pair[0]);
-            if (name.size_bytes == 0 || !evd_text_equal_ignoring_case(name, name_of(call, page, pair[1]))) continue;
+            struct name name = name_of(call, page, pair[0]);
+            if (evd_uuid_is_nil(name.key) || !evd_uuid_equal(name.key, name_of(call, page, pair[1]).key)) continue;
             struct evd_checklist_case observed = {
                 .kind = EVD_CHECKLIST_SAME_NAME,
                 .study = study,
                 .detail = evd_text_print(evd_call_arena(call), "Two members named “" EVD_TEXT_FMT "” both %s.",
-                                         EVD_TEXT_ARG(name), work)};
+                                         EVD_TEXT_ARG(name.text), work)};
             evd_checklist_add_fact(&observed.facts, (struct evd_text){(const char *)pair, sizeof pair});
             evd_checks_note(page->checks, observed);
         }

@@ -66,7 +66,7 @@ test('screening is checked without showing a blinded caller any vote', async () 
   const [maybe, split, waiting, sure] = review.studies.slice(-4) as [string, string, string, string];
   for (const study of [maybe, split, waiting, sure]) await body(abstracts.decide(ada, study, 'include', { unsure: true }));
   for (const person of [ada, ben]) {
-    await body(person.ask('PUT', '/v1/me', { body: { name: person === ada ? 'Ada Roy' : 'ada roy' } }));
+    await body(person.ask('PUT', '/v1/me', { body: { name: person === ada ? 'Ada Röß' : 'ada  ross' } }));
     await body(fullText.decide(person, maybe, 'include', { unsure: true }));
     await body(fullText.decide(person, sure, 'include', { unsure: person === ada }));
     await body(fullText.decide(person, split, person === ada ? 'include' : 'exclude'));

@@ -6,6 +6,8 @@ import type { ProjectApi } from './api';
 
 export type Project = {
   api: ProjectApi;
+  /** The user's id. */
+  me: string;
   stages: Schemas['StageView'][];
   archived: boolean;
   /** Whether the user has any of these roles. The server enforces them; this only hides what would be refused. */

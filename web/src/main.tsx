@@ -62,7 +62,7 @@ function App() {
             ) : (
               <Switch>
                 <Route path="/projects/:id/*?">
-                  {({ id }) => <ProjectShell key={id} client={user.client} id={id} />}
+                  {({ id }) => <ProjectShell key={id} client={user.client} me={user.me.id} id={id} />}
                 </Route>
                 <Route>
                   <main class="narrow" key={path}>

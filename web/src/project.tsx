@@ -94,7 +94,7 @@ function Workspace({ name }: { name: string }) {
   );
 }
 
-export function ProjectShell({ client, id }: { client: Client; id: string }) {
+export function ProjectShell({ client, me, id }: { client: Client; me: string; id: string }) {
   const api = useMemo(() => new ProjectApi(client, id), [client, id]);
   const loading = useRead(['project', id], async () => {
     const view = await api.get('', {}).catch(nullIfMissing);
@@ -111,6 +111,7 @@ export function ProjectShell({ client, id }: { client: Client; id: string }) {
     <ProjectContext.Provider
       value={{
         api,
+        me,
         stages,
         archived,
         refresh: loading.reload,

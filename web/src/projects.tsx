@@ -16,7 +16,8 @@ export function ProjectsPage({ client, me }: User) {
   const empty = (
     <>
       <strong>No projects yet</strong>
-      {me.canCreateProjects ? 'Start one, or ask' : 'Ask'} a colleague for an invitation link.
+      {me.canCreateProjects ? 'Start one, or ask' : 'Ask'} a colleague for an invitation link. If you joined with
+      another account, sign out and use that one.
     </>
   );
   return (

@@ -6,7 +6,7 @@ import { daemon, open, story } from '../stories.js';
 
 story('the checks lead to a second account, whose work the lead withdraws', async () => {
   const review = await Review.ready(daemon, 3), stage = await Screening.add(review, { agreement: { mode: 'dual' } });
-  for (const name of ['Ada Roy', 'ada roy']) {
+  for (const name of ['Ada Röß', 'ada ross']) {
     const person = await review.member('reviewer');
     await body(person.ask('PUT', '/v1/me', { body: { name } }));
     for (const study of review.studies) await body(stage.decide(person, study, 'exclude'));
@@ -15,7 +15,7 @@ story('the checks lead to a second account, whose work the lead withdraws', asyn
   await click(page, 'Open the team');
   await sees(page, 'More than one member is named');
   await audit(page, 'team-namesakes');
-  await click(page.getByRole('listitem').filter({ hasText: /ada roy/ }), 'Withdraw work');
+  await click(page.getByRole('listitem').filter({ hasText: /ada ross/ }), 'Withdraw work');
   await sees(page, '3 votes will be withdrawn.');
   await audit(page, 'withdraw-work');
   await page.getByLabel('Reason').fill('Second account');

@@ -16,7 +16,7 @@ const CAUSES: Record<string, string> = {
   EnoughReviewers: 'This study already has all the votes it needs.',
   StageCompleted: 'The stage has been completed.',
   StepLocked: 'This study has left the stage.',
-  NotFound: 'This study has been removed or merged.',
+  NotFound: 'This study has been removed or merged, or you are no longer in this project.',
 };
 
 function RefusedVote({ vote }: { vote: QueuedVote }) {

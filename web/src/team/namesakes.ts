@@ -3,7 +3,13 @@ import type { Schemas } from '@evidenced/client';
 
 type Member = Schemas['MemberView'];
 
-const keyOf = ({ name = '' }: Member): string => name.normalize('NFC').trim().replace(/\s+/g, ' ').toLowerCase();
+/** As `evd_person_name_key`: without case, accents and spaces. */
+const keyOf = ({ name = '' }: Member): string =>
+  name
+    .normalize('NFKD')
+    .replace(/[\p{M}\p{Default_Ignorable_Code_Point}\s]/gu, '')
+    .toLowerCase()
+    .toUpperCase();
 
 export const hasNamesake = (member: Member, members: Member[]): boolean =>
   keyOf(member) !== '' &&

@@ -44,7 +44,7 @@ function RolePicker({ label, roles, onChange }: { label: string; roles: Role[]; 
 type MemberProps = { member: Schemas['MemberView']; reload: () => Promise<unknown>; onWithdraw: () => void };
 
 function Member({ member, reload, onWithdraw }: MemberProps) {
-  const { api, refresh } = useProject(),
+  const { api, me, refresh } = useProject(),
     [roles, setRoles] = useState<Role[]>();
   const { investigatorId, version } = member,
     members = useMembers(),
@@ -63,7 +63,8 @@ function Member({ member, reload, onWithdraw }: MemberProps) {
         </p>
         {hasNamesake(member, members) && (
           <small>
-            Shares this name. {version === 1 ? 'Joined' : 'Last changed'} {dateTime(member.changedAt)}
+            Shares this name. {version === 1 ? 'Joined' : 'Last changed'} {dateTime(member.changedAt)}. Their Account
+            page shows the id <code>{investigatorId}</code>
           </small>
         )}
       </div>
@@ -87,9 +88,11 @@ function Member({ member, reload, onWithdraw }: MemberProps) {
           <Button kind="quiet" onClick={() => setRoles(member.roles)}>
             Change roles
           </Button>
-          <Button kind="quiet" onClick={onWithdraw}>
-            Withdraw work
-          </Button>
+          {investigatorId !== me && (
+            <Button kind="quiet" onClick={onWithdraw}>
+              Withdraw work
+            </Button>
+          )}
         </>
       )}
     </>
