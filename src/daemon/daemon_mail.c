@@ -33,7 +33,7 @@ static void on_link_attempted(void *self, enum evd_mail_result result, const cha
 
 static bool is_domain_name(const char *name) {
     size_t size = strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._");
-    return name[size] == '\0' && size <= EVD_MAIL_ADDRESS_BYTES;
+    return size <= EVD_MAIL_ADDRESS_BYTES && name[size] == '\0';
 }
 
 /* Leaves the URL empty when the daemon does not know its address. False for an unusable console-url. */

@@ -244,6 +244,7 @@ size_t evd_study_index_list(struct evd_study_index *index, size_t most, evd_uuid
     DIR *stream = opendir(index->directory);
     size_t count = 0;
     uint64_t size_bytes = 0;
+    // cppcheck-suppress readdirCalled
     // NOLINTNEXTLINE(concurrency-mt-unsafe): the stream is this thread's own
     for (const struct dirent *entry; stream != NULL && (entry = readdir(stream)) != NULL;) {
         struct stat file;

@@ -39,7 +39,8 @@ static void read_aliases(struct evd_call *call, struct evd_doubtful_merges *page
                                   .after = evd_uuid_is_nil(page->next.after_id) ? NULL : &after,
                                   .after_id = page->next.after_id,
                                   .limit = PAGE_RECORDS};
-    const struct evd_study *const *studies, *primaries[PAGE_RECORDS];
+    const struct evd_study *const *studies;
+    const struct evd_study *primaries[PAGE_RECORDS];
     const struct evd_study_event *events[PAGE_RECORDS];
     size_t count;
     evd_reader_scan(call, &scan, &studies, &count);
