@@ -39,13 +39,18 @@ static void check_answer(struct sim *sim, const struct evd_gold_snapshot *gold, 
         sim_fail(sim, "a gold answer was neither agreed nor chosen");
 }
 
+static struct evd_text pins_of(struct sim *sim, evd_uuid version) {
+    const struct evd_pin_map *map = sim_at(sim, SIM_NOW, EVD_IN_PIN_MAP, version);
+    return map == NULL ? EVD_TEXT("") : map->pins;
+}
+
 static evd_uuid first_equal_complete(struct sim *sim, const struct evd_form_session *session) {
-    evd_uuid first = evd_uuid_nil(), answer = pinned_choice(sim, session->current_version)->base.id;
+    evd_uuid first = evd_uuid_nil();
     for (evd_uuid id = session->current_version;
          session->state.value == EVD_SESSION_COMPLETED && !evd_uuid_is_nil(id);) {
         const struct evd_form_session_version *version = sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, id);
         if (version->kind.value == EVD_VERSION_WITHDRAW || version->form_version_seq != session->pinned_form_version ||
-            !evd_uuid_equal(pinned_choice(sim, id)->base.id, answer))
+            !evd_text_equal(pins_of(sim, id), pins_of(sim, session->current_version)))
             break;
         if (version->kind.value == EVD_VERSION_COMPLETE) first = id;
         id = version->base_version;
