@@ -50,7 +50,6 @@ static void expect(enum evd_outcome_code code, const struct evd_command *command
                           .stage = house.stage,
                           .form = house.form,
                           .operation = command == &evd_command_undo_import ? import : update};
-    if (command == &evd_command_save) ids.operation = evd_uuid_nil(); /* its path names none */
     struct reply reply = ask(&house, command, ids, caller, command_id(next_key++), body);
     ck_assert_msg(reply.code == code, "%s: %s", command->name, evd_outcome_entry_of(reply.code)->name);
     if (code == EVD_LOCKED) ck_assert_str_eq(text_of(&reply, "reason"), "bulkUpdate");

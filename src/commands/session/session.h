@@ -117,6 +117,7 @@ struct evd_session_outcome {
     struct evd_pins pins;
     const struct evd_exposed *exposed;
     struct evd_pins changes; /* the paths that a Save answers or withdraws */
+    evd_uuid operation;      /* whose step writes it; nil for a command */
     int64_t pack_count;      /* of revision packs that were written for it */
 };
 

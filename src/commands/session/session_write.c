@@ -56,7 +56,7 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .form = read->form->base.id,
         .author = read->author,
         .actor = is_own ? evd_uuid_nil() : call->caller,
-        .operation = call->ids.operation,
+        .operation = outcome->operation,
         .seq = session->version_seq,
         .kind = evd_name_of(outcome->kind),
         .command_id = call->command_id,
@@ -171,7 +171,8 @@ void evd_session_release(struct evd_call *call, const struct evd_session_reads *
                                                 .stage = read->session->route_stage,
                                                 .form_version = read->session->pinned_form_version,
                                                 .pins = read->base_pins,
-                                                .exposed = &nothing};
+                                                .exposed = &nothing,
+                                                .operation = call->ids.operation};
     if (evd_session_has_place(read->session))
         (void)evd_session_write(call, read, &outcome, NULL, 0);
     else
