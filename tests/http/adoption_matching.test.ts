@@ -45,20 +45,30 @@ test('the rows of arms and reviewers meet in one study, which PRISMA counts once
 test('a row finds its study by title, author and year, and a doubtful one lists its candidates', async () => {
   const { review, load, importMissing, rowsOf } = await setUp();
   await review.addStudies([{ title: 'Walking after hip surgery: a trial', authors: 'Lund, Ada; Moe, Ben', year: 2020, doi: '10.1/w' },
-    { title: 'Editorial', authors: 'Wang XM; Li H', year: 2018 }, { title: 'Editorial', authors: 'Kari van Berg', year: 2019 }, { title: 'Aspirin 1.5 mg' }]);
+    { title: 'Editorial', authors: 'Wang XM; Li H', year: 2018 }, { title: 'Editorial', authors: 'Kari van Berg', year: 2019 }, { title: 'Aspirin 1.5 mg' },
+    { title: 'Salt', authors: "O'Brien, K", year: 2015 }, { title: 'Sugar', authors: 'García López, M', year: 2014 }]);
   const cases: [string, string, number | number[]][] = [
     ['Title', 'WALKING after hip surgery - a trial.', 1], ['DOI,remarks,Other', '10.1/W,They walked every day,Not read at all', 1],
     ['Title,Study ID', 'Walking after hip surgery,Lund 2020', 1], ['Study', 'Lund et al. (2020)', 1], ['Author,Year', 'van Berg,2019', 3],
     ['Title,Author', 'Editorial,Wang', 2], ['Title,Year', 'Editorial,2019', 3], ['studyId,Title', ',Study 0', 0],
     ['Title', 'Editorial', [2, 3]], ['Title,Year', 'Walking after hip surgery: a trial,2021', [1]], ['Study', 'Lund 2020b', [1]],
     ['Title,DOI', 'Walking after hip surgery: a trial,10.1/x', []], ['Title,Study', 'Editorial,Diaz 2001', []],
-    ['Title,Study', 'Sleep and shift work,Lund 2020', []], ['Title', 'Aspirin 15 mg', []]];
+    ['Title,Study', 'Sleep and shift work,Lund 2020', []], ['Title', 'Aspirin 15 mg', []], ['Title,Study', 'Walks after hip surgery,Lund 2020', [1]],
+    ['Study', 'Lund & Moe 2020', 1], ['Title,Study', 'Editorial,vanBerg 2019', 3], ['Study', 'O’Brien 2015', 5], ['Study', 'Garcia Lopez 2014', 6]];
   for (const [header, cells, expected] of cases) {
     const [{ studyId, problem }] = await rowsOf((await load([`${header},dose`, `${cells},1`], 'dryRun=true')).id) as [Schemas['BulkRowView']];
     assert.deepEqual(problem ? (problem.candidateIds ?? []).map(id => review.studies.indexOf(id)).sort() : review.studies.indexOf(studyId!), expected, cells);
   }
   assert.equal(await importMissing(['Title,dose', 'Editorial,1']), 0);
   assert.equal(await importMissing(['DOI,remarks', '10.1/w,They walked every day']), 0);
+});
+
+test("a new study gets the author and year of its name, and Covidence's consensus can be left out", async () => {
+  const { review, external, load, importMissing } = await setUp();
+  const file = ['Study ID,Title,Reviewer Name,dose', 'de Vries 2017,Naps,Consensus,3', 'de Vries 2017,Naps,Ada,1', 'de Vries 2017,Naps,Bén,2'];
+  assert.deepEqual([await importMissing(file), await importMissing(file), (await load(file)).refusals![0]!.code], [1, 0, 'unmappedReviewer']);
+  const [{ authors, year }] = (await body(review.admin.get(`${review.path}/studies?query=naps`))).items;
+  assert.deepEqual([authors, year, (await load(file, 'member=Consensus=ignore')).changed, (await external.adopt()).sessions], ['de Vries', 2017, 1, 2]);
 });
 
 test('records of one title from different databases each keep their own decision', async () => {
@@ -84,7 +94,8 @@ for (const [name, file, expected] of [
   ['three copies of a record', ['Title,Reviewer,Decision,Reason,asreview_note', 'Study 0,Bén,no,,Rats', 'Study 0,Bén,no,Animal study,Mice', 'Study 0,Bén,no,,'], ['exclude', undefined, 'animal', 'Rats\nMice', undefined]],
 ] as const) test(`a vote from ${name} keeps its author, doubt, reason and notes`, async () => {
   const { review, screening, external, ben, load } = await setUp();
-  assert.equal((await external.load([...file], `reviewer=${ben.id}`)).refusals![0]!.reviewerName, 'Bén');
+  const { refusals } = await external.load([...file], `reviewer=${ben.id}`);
+  assert.deepEqual([refusals![0]!.code, JSON.stringify(refusals).includes('Bén')], ['unmappedReviewer', false]);
   const { notesWithoutDecision } = await load([...file]);
   assert.deepEqual([(await load([...file])).unchanged, (await external.adopt()).decisions], [1, 1]);
   const { decision, unsure, reason, notes } = (await screening.read(ben, review.studies[0]!)).own!;

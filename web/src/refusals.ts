@@ -90,7 +90,9 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
     sentence:
       'This reviewer has the opposite decision in another row or file. Correct the file, or undo the other one.',
   },
-  unmappedReviewer: { sentence: 'It is not clear whose work this is. Choose a member for each name in the file.' },
+  unmappedReviewer: {
+    sentence: 'It is not clear whose work this is. Add each name in the file under “Who is who”, and choose a member.',
+  },
   unmatchedRow: { sentence: 'No study in the project matches this row.', remedies: [manage('Import it', 'import')] },
 };
 

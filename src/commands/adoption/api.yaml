@@ -39,7 +39,7 @@ queries:
   importMissing: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source` and `skipRefused` apply to that import.
   force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.
   column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason`, `comment` and `question:ID`. The last four may end in `@` and a member's id."
-  member: "`NAME=ID`: the member whom the file calls by this name."
+  member: "`NAME=ID`: the member whom the file calls by this name. `NAME=ignore` leaves that work out."
   coding: "The meaning of a value in a decision column: `VALUE=include`, `VALUE=exclude`, `VALUE=maybe` or `VALUE=undecided`. With any such mapping, 1 and 0 need one too."
   decision: The decision of every record in a file that has no decision column, such as one of Covidence's lists.
   reviewer: The member whose work a row holds when it names no reviewer.

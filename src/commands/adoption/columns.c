@@ -78,10 +78,11 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
     for (size_t i = 0; i < members.count; i++) {
         struct evd_text name = members.texts[i], member = take_suffix(&name, '=');
         evd_uuid id;
-        if (!evd_uuid_parse(member, &id) || !evd_text_equal_ignoring_case(look_up(members, name), member))
+        if (!(evd_uuid_parse(member, &id) || evd_cell_is(member, "ignore")) ||
+            !evd_text_equal_ignoring_case(look_up(members, name), member))
             return (struct evd_outcome){.code = EVD_MALFORMED,
                                         .detail =
-                                            EVD_TEXT("`member` must be NAME=ID, with one member's id for each name."),
+                                            EVD_TEXT("`member` must be NAME=ID or NAME=ignore, once for each name."),
                                         .members = EVD_TEXT("\"parameter\":\"member\"")};
     }
     for (size_t i = 0; i < codings.count; i++) {
@@ -243,6 +244,12 @@ evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell) {
     evd_uuid reviewer;
     if (cell.size_bytes == 0) return evd_call_argument(call, &evd_parameter_load_reviewer).id;
     return evd_uuid_parse(id.bytes != NULL ? id : cell, &reviewer) ? reviewer : evd_uuid_nil();
+}
+
+bool evd_load_ignores_reviewer(const struct evd_call *call, struct evd_text cell) {
+    return cell.size_bytes > 0 &&
+           evd_text_equal_ignoring_case(look_up(evd_call_argument(call, &evd_parameter_load_member), cell),
+                                        EVD_TEXT("ignore"));
 }
 
 struct evd_text evd_load_decision(const struct evd_call *call, const struct evd_load_column *column,

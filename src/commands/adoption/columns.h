@@ -66,6 +66,9 @@ bool evd_load_columns_have_data(const struct evd_call *call, struct evd_load_col
 /** The member that a reviewer cell names; for an empty cell, the request's default. Nil when unknown. */
 evd_uuid evd_load_reviewer(const struct evd_call *call, struct evd_text cell);
 
+/** Is this name's work to be left out, as Covidence's Consensus rows may be? */
+bool evd_load_ignores_reviewer(const struct evd_call *call, struct evd_text cell);
+
 /** The word that a coded decision stands for; otherwise the cell itself. */
 struct evd_text evd_load_decision(const struct evd_call *call, const struct evd_load_column *column,
                                   struct evd_text cell);

@@ -46,13 +46,7 @@ static struct evd_text copy_text(const struct parser *parser, size_t at, struct 
 
 static evd_uuid reviewer_named(const struct parser *parser, size_t at, struct evd_text name) {
     evd_uuid reviewer = evd_load_reviewer(parser->call, name);
-    if (!evd_uuid_is_nil(reviewer)) return reviewer;
-    struct evd_bulk_problem *problem = reject(parser, at, EVD_ERROR_UNMAPPED_REVIEWER);
-    if (name.size_bytes > 0) {
-        problem->reviewer_name = evd_text_copy(parser->arena, evd_text_cut(name, EVD_LIMIT_NAME_BYTES));
-        problem->message =
-            evd_text_print(parser->arena, "Say which member \"%s\" is, with `member`.", problem->reviewer_name.bytes);
-    }
+    if (evd_uuid_is_nil(reviewer)) (void)reject(parser, at, EVD_ERROR_UNMAPPED_REVIEWER);
     return reviewer;
 }
 
@@ -72,7 +66,8 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     struct evd_load_column column = at < columns.count ? columns.items[at] : (struct evd_load_column){.name = {0}};
     bool is_given = evd_load_whole_decision(parser->call).size_bytes > 0;
     struct evd_text word = is_given ? vote.decision : evd_load_decision(parser->call, &column, vote.decision);
-    if (evd_cell_is(word, "undecided;NA;N/A;NaN;NULL")) return;
+    if (evd_cell_is(word, "undecided;NA;N/A;NaN;NULL") || evd_load_ignores_reviewer(parser->call, vote.reviewer))
+        return;
     struct evd_external_decision decision = {.stage = parser->call->ids.stage,
                                              .unsure = evd_cell_is(word, "maybe;unsure")};
     if (vote.note.size_bytes > 0) decision.notes = copy_text(parser, at, vote.note, EVD_LIMIT_LOAD_NOTE_BYTES);
@@ -265,6 +260,8 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
     const struct parser parser = {call, load, &call->parts.arenas[EVD_BULK_CHUNK_ARENA], source, row};
     struct evd_study_patch *patch = row->patch;
     const struct evd_reference_row *record = &load->references.row;
+    size_t named = evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil());
+    if (evd_load_ignores_reviewer(call, cell_at(&parser, named))) return false;
     if (load->file.table == NULL && record->has_cut_notes)
         reject(&parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG)->message =
             evd_text_print(parser.arena, "The limits are %d bytes for a record's notes and %d for a mapped tag.",

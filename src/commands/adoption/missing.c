@@ -43,6 +43,9 @@ static void filter_row(struct evd_call *call, struct evd_load *load, struct evd_
         study.base.id = evd_made_id("missingRow", call->ids.project, call->made, (uint64_t)row->place);
         evd_finder_add_row(&load->studies.finder, &study, evd_call_arena(call));
         if (row->labels.count > 0) return; /* from our own export */
+        (void)evd_finder_read_name(&study, evd_call_arena(call));
+        row->given->authors = study.authors;
+        row->given->year = study.year;
         row->labels.items = study.labels.items;
         row->labels.count = study.labels.count;
         return;

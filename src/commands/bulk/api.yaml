@@ -68,7 +68,6 @@ types:
       claimedUntil: When that claim expires unless it is renewed.
       lockedBy: The operation that has locked the study.
       candidateIds: Up to five studies that an ambiguous row may mean.
-      reviewerName: The name that is mapped to no member.
       heldBy: The study that holds the identifier, or gets it in an earlier row.
   decision_count:
     description: One reviewer's screening decisions.

@@ -1,5 +1,6 @@
 #include "evidenced/domain/studies/finder.h"
 
+#include "evidenced/base/bits.h"
 #include "evidenced/domain/references/identity_holder.h"
 #include "evidenced/domain/references/reference_features.h"
 #include "evidenced/domain/studies/study.h"
@@ -81,14 +82,23 @@ static struct evd_text before(struct evd_text text, const char *word) {
     return text;
 }
 
-/* Takes a missing author and year from the key of a name such as "Lund 2020b". True if a letter follows the year. */
-static bool read_name(struct evd_text name, struct evd_study *study) {
+static struct evd_text authors_in(struct evd_text name) {
+    size_t size = 0;
+    while (size < name.size_bytes && !is_digit(name.bytes[size]))
+        size++;
+    while (size > 0 && strchr(" (,_-", name.bytes[size - 1]) != NULL)
+        size--;
+    return before((struct evd_text){name.bytes, size}, " et al");
+}
+
+bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch) {
+    const struct evd_text label = label_of(study, EVD_LABEL_STUDY_NAME), name = evd_title_key(label, scratch);
     enum { FIRST_YEAR = 1800, LAST_YEAR = 2100 };
     for (size_t at = 2; at + YEAR_DIGITS <= name.size_bytes; at++) {
         int64_t year;
         if (!evd_text_to_i64((struct evd_text){name.bytes + at, YEAR_DIGITS}, &year)) continue;
         if (year < FIRST_YEAR || year > LAST_YEAR || name.size_bytes > at + YEAR_DIGITS + 2) return false;
-        if (study->authors.size_bytes == 0) study->authors = (struct evd_text){name.bytes, at};
+        if (study->authors.size_bytes == 0) study->authors = authors_in(label);
         if (study->year == 0) study->year = year;
         return at + YEAR_DIGITS < name.size_bytes;
     }
@@ -98,7 +108,7 @@ static bool read_name(struct evd_text name, struct evd_study *study) {
 static struct entry entry_of(const struct evd_study *given, struct evd_arena *scratch) {
     struct evd_study study = *given;
     struct evd_text name = evd_title_key(label_of(given, EVD_LABEL_STUDY_NAME), scratch);
-    bool has_year_letter = read_name(name, &study);
+    bool has_year_letter = evd_finder_read_name(&study, scratch);
     study.authors = before(before(before(before(study.authors, ";"), " et al"), " and "), " & ");
     struct evd_identity_holder holder = evd_identity_holder_of(&study, scratch);
     struct evd_text first_author = evd_title_key(evd_text_cut(study.authors, AUTHOR_BYTES), scratch);
@@ -204,8 +214,29 @@ static bool is_other_record(const struct entry *row, const struct entry *earlier
     return differences(row, earlier) != 0 || (has_details && !has_same_details);
 }
 
-/* By the import's rule, which allows for the ways in which databases write names. */
+/* Do adjacent words of the key have the letters with this hash? */
+static bool has_words(struct evd_text key, uint64_t letters) {
+    for (; key.size_bytes > 0; (void)evd_key_take_word(&key)) {
+        uint64_t hash = 0;
+        for (struct evd_text rest = key; rest.size_bytes > 0;) {
+            hash = evd_key_hash(hash, evd_key_take_word(&rest));
+            if (hash == letters) return true;
+        }
+    }
+    return false;
+}
+
+static bool has_most_words(struct evd_text key, struct evd_text other) {
+    size_t count = 0, shared = 0;
+    for (; other.size_bytes > 0; count++)
+        shared += has_words(key, evd_key_hash(0, evd_key_take_word(&other)));
+    return count > 0 && 3 * shared >= 2 * count;
+}
+
+/* By the import's rule, except that a sheet may give a bare surname of several words, such as "van der Berg". */
 static bool authors_differ(const struct entry *row, const struct entry *study) {
+    if (has_words(study->first_author, row->values[AUTHORS]) || has_words(row->first_author, study->values[AUTHORS]))
+        return false;
     const struct evd_identity_holder a = {.title_key = EVD_TEXT("same"), .author_key = row->holder.author_key},
                                      b = {.title_key = a.title_key, .author_key = study->holder.author_key};
     return evd_identity_holders_compare(&a, &b, EVD_FIELDS_DOI) == EVD_TITLE_DIFFERENT;
@@ -217,7 +248,7 @@ static enum fit title_fit(const struct entry *row, const struct entry *study, un
     for (enum value kind = AUTHORS; kind < VALUES; kind++)
         has_all_fields &= row->values[kind] == 0 || row->values[kind] == study->values[kind];
     if (conflicts == 0) return has_all_fields ? FIT_ALL_FIELDS : FIT_TITLE;
-    return __builtin_popcount(conflicts | (differing & (BIT(JOURNAL) | BIT(ABSTRACT)))) == 1 ? FIT_DOUBTFUL : FIT_NONE;
+    return evd_bits_count(conflicts | (differing & (BIT(JOURNAL) | BIT(ABSTRACT)))) == 1 ? FIT_DOUBTFUL : FIT_NONE;
 }
 
 /* How well a study fits a row with which it shares a key of this kind. */
@@ -240,7 +271,11 @@ static enum fit fit_of(const struct entry *row, const struct entry *study, enum 
         /* Other ids often restart in each file. */
         return row->values[COVIDENCE] != 0 && study->values[COVIDENCE] != 0 && !study->is_row ? FIT_DOUBTFUL : FIT_NONE;
     }
-    if (!agrees) return FIT_NONE;
+    if (!agrees) {
+        const struct evd_text a = row->holder.title_key, b = study->holder.title_key;
+        return conflicts == 0 && !study->is_row && (has_most_words(a, b) || has_most_words(b, a)) ? FIT_DOUBTFUL
+                                                                                                  : FIT_NONE;
+    }
     if (kind == NAME) return row->values[TITLE] == 0 && row->has_year_letter ? FIT_TITLE : FIT_AUTHOR_YEAR;
     bool has_unconfirmed_key = row->has_year_letter || row->values[DOI] != 0 || row->values[PMID] != 0;
     return titles == EVD_TITLE_MISSING && has_unconfirmed_key ? FIT_DOUBTFUL : FIT_AUTHOR_YEAR;

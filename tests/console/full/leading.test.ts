@@ -205,6 +205,9 @@ story('moving in asks about names and doubtful rows, and a bulk update warns bef
   await page.getByLabel('The work was done in').selectOption('ASReview');
   await attach(page, 'team.csv', 'title,asreview_label,asreview_user_name\nNaps,1,Ada\nEditorial,0,Ada\n');
   await click(page, 'Check the file');
+  await sees(page, 'It is not clear whose work this is');
+  await page.getByLabel('A reviewer’s name, as the file spells it').fill('Ada');
+  await page.keyboard.press('Enter');
   await page.locator('[name="member:Ada"]').selectOption(admin.id);
   await click(page, 'Check the file');
   await sees(page, 'Row 3: Several studies fit');

@@ -66,21 +66,19 @@ function TargetOptions({ stage: { formId, profileId } }: { stage: Stage }) {
 type Props = {
   stage: Stage;
   columns: ReturnType<typeof useReading>;
-  /** The reviewers that the file is known to name. */
-  names: string[];
-  onNames: (names: string[]) => void;
 };
 
-export function LoadFields({ stage, columns, names, onNames }: Props) {
+export function LoadFields({ stage, columns }: Props) {
   const { api, link } = useProject();
   const [tool, setTool] = useState<keyof typeof TOOLS>(stage.profileId ? 'Rayyan' : 'A spreadsheet');
+  const [names, setNames] = useState<string[]>([]);
   const size = useRead(['team size', stage.id], () => readTeamSize(api, stage));
   const isList = tool === 'Covidence' && Boolean(stage.profileId);
   const hasNames = tool === 'Rayyan' || tool === 'A spreadsheet';
 
   async function choose(file?: File) {
     columns.forget();
-    onNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
+    setNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
   }
 
   return (
@@ -120,7 +118,7 @@ export function LoadFields({ stage, columns, names, onNames }: Props) {
           </select>
         </Field>
       )}
-      {(hasNames || names.length > 0) && (
+      {!isList && (
         <fieldset class="stack">
           <legend>Who is who in the file?</legend>
           <Mapping group="member" keys={names} another="A reviewer’s name, as the file spells it">
@@ -128,6 +126,7 @@ export function LoadFields({ stage, columns, names, onNames }: Props) {
               <>
                 <option value="">Choose a member…</option>
                 <MemberOptions />
+                <option value="ignore">Nobody: leave this work out</option>
               </>
             )}
           </Mapping>

@@ -63,7 +63,6 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
   const columns = useReading();
   const [changes, setChanges] = useState(0);
-  const [names, setNames] = useState<string[]>([]);
   const { operations } = api.client;
 
   const send: UploadProps['send'] = async (file, data, options, previewed) => {
@@ -76,10 +75,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
     // A file that is no list of references can still name its studies by id, so its load is checked too.
     const needsUser = previewed ? imported.outcome !== 'Done' : added;
     if (needsUser) return imported;
-    const checked = columns.learn(await load(true));
-    const problems = (checked.outcome === 'Done' && checked.operation.result?.bulkUpdate?.refusals) || [];
-    setNames((known) => [...known, ...problems.flatMap(({ reviewerName }) => reviewerName ?? [])]);
-    return checked;
+    return columns.learn(await load(true));
   };
 
   return (
@@ -93,7 +89,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
           onChanged={() => setChanges((n) => n + 1)}
           beforeHistory={<Cutover key={changes} stage={stage.id} />}
         >
-          <LoadFields stage={stage} columns={columns} names={names} onNames={setNames} />
+          <LoadFields stage={stage} columns={columns} />
         </Upload>
       ) : (
         <Note tone="good">

@@ -39,6 +39,9 @@ void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struc
 /** Add a row that is about to be imported, under a unique id. It is found only by rows that differ in no field. */
 void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, struct evd_arena *scratch);
 
+/** Takes a missing author and year from the study's name, such as "Lund 2020b". True if a letter follows the year. */
+bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch);
+
 /** The studies that fit the row's fields and labels best. Its identifiers are normalised. */
 struct evd_found evd_finder_find(const struct evd_finder *finder, const struct evd_study *row,
                                  struct evd_arena *scratch);
