@@ -13987,7 +13987,7 @@ paths:
               minLength: 1
         - name: member
           in: query
-          description: "`NAME=ID`: the member whom the file calls by this name."
+          description: "`NAME=ID`: the member whom the file calls by this name. `NAME=ignore` leaves that work out."
           schema:
             type: array
             maxItems: 50
@@ -36297,11 +36297,6 @@ components:
             type: string
             format: uuid
           description: Up to five studies that an ambiguous row may mean.
-        reviewerName:
-          type: string
-          maxLength: 400
-          x-max-bytes: 400
-          description: The name that is mapped to no member.
     BulkReleaseRequest:
       type: object
       description: The release of a quarantine.
@@ -39286,7 +39281,7 @@ components:
         - `setAndCleared`: This request both sets and clears the field.
         - `heldByAnotherStudy`: Another study of the project holds this identifier.
         - `ambiguousMatch`: Several studies share this identifier, and a title is needed to choose between them.
-        - `sharedIdentifier`: A study with a different title has the same identifier, so this record is a separate study.
+        - `sharedIdentifier`: A study has the same identifier but another title, authors or pages, so this record is a separate study.
         - `tooManyHolders`: The limit of 2,000 studies that share one identifier is reached.
         - `tooManyTags`: The limits are 500 tags on a study and 500 tag names for one member.
         - `studyLocked`: A bulk update has locked this study, so it was not changed. Repeat this when the update has finished.
@@ -39322,7 +39317,7 @@ components:
         - `notQuarantined`: This update is not quarantined.
         - `unusableColumn`: This column cannot be used as it is mapped.
         - `unmatchedRow`: No study matches this row. Import it first, or give its studyId.
-        - `unmappedReviewer`: The reviewer is unknown. Map the name with `member`, or give a default with `reviewer`.
+        - `unmappedReviewer`: The reviewer is unknown. Map the name with `member`, to an id or to `ignore`, or give a default with `reviewer`.
         - `unitNotInRow`: The same row must name, in one column, the unit instance or option that this answer belongs to.
         - `elementNotClearable`: A unit instance or split option cannot be cleared. Undo the load that added it.
         - `tooManyValues`: The limits are 500 items in a cell, and 2,000 external answers or 1 MiB on a study.

@@ -123,6 +123,17 @@ static void read_recall(struct evd_study_rows *rows, struct evd_incoming_row *ro
     *(study == row->stored ? &row->recall : &row->primary_recall) = update;
 }
 
+/* Reviewers see only the primary, so a retraction of its alias goes there. */
+static void redirect_retraction(struct evd_call *call, struct evd_incoming_row *row) {
+    const struct evd_study_row mark = {.retraction = row->citation.record->retraction};
+    if (mark.retraction.size_bytes == 0) return;
+    const struct evd_study *primary = evd_study_primary_read(call, row->stored);
+    if (primary == NULL || primary == row->stored) return;
+    row->stored = primary;
+    row->match.study = primary->base.id;
+    row->match.withheld = EVD_FIELDS_ALL & ~evd_study_row_fields(&mark);
+}
+
 size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
     struct evd_matcher matcher;
     rows->merges = merges;
@@ -133,6 +144,8 @@ size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
         if (rows->items[i].match.is_stored)
             EVD_WANT(rows->call, STUDY, rows->items[i].match.study, &rows->items[i].stored);
     evd_reader_fetch(rows->call);
+    for (size_t i = 0; i < rows->count; i++)
+        if (rows->items[i].stored != NULL) redirect_retraction(rows->call, &rows->items[i]);
     for (size_t i = 0; i < rows->count; i++)
         evd_identities_want_study(&rows->identities, rows->items[i].stored);
     evd_identities_fetch(&rows->identities);

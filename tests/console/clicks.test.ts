@@ -93,8 +93,10 @@ test('the duplicate queue works by keyboard, and an earlier merge can be split',
   await sees(page, '1 earlier merge to check');
   await audit(page, 'duplicate-queue');
   const steps = [['b', '2 pairs left'], ['u', '3 pairs left'], ['r', 'Which is the main report'], ['2', '2 pairs left'], ['u', '3 pairs left'], ['n', '2 pairs left'], ['a', '1 pair left']] as const;
+  const pair = () => page.getByRole('link', { name: 'Open A' }).first().getAttribute('href'), first = await pair();
   for (const [key, result] of steps) {
     await page.locator('.pair-actions button:not([aria-disabled])').first().waitFor();
+    if (key === 'r' || key === 'n') assert.equal(await pair(), first, 'Undo shows its pair again');
     await page.keyboard.press(key);
     await sees(page, result);
   }

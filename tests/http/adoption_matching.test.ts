@@ -68,7 +68,7 @@ test("a new study gets the author and year of its name, and Covidence's consensu
   const file = ['Study ID,Title,Reviewer Name,dose', 'de Vries 2017,Naps,Consensus,3', 'de Vries 2017,Naps,Ada,1', 'de Vries 2017,Naps,Bén,2'];
   assert.deepEqual([await importMissing(file), await importMissing(file), (await load(file)).refusals![0]!.code], [1, 0, 'unmappedReviewer']);
   const [{ authors, year }] = (await body(review.admin.get(`${review.path}/studies?query=naps`))).items;
-  assert.deepEqual([authors, year, (await load(file, 'member=Consensus=ignore')).changed, (await external.adopt()).sessions], ['de Vries', 2017, 1, 2]);
+  assert.deepEqual([authors, year, (await load(file, 'member=Consensus=ignore')).changed, (await external.adopt()).incompleteSessions], ['de Vries', 2017, 1, 2]);
 });
 
 test('records of one title from different databases each keep their own decision', async () => {

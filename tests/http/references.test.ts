@@ -3,9 +3,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
+import { merge } from './support/merging.js';
 import { importText, risOf, studiesOf } from './support/references.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
 before(async () => { daemon = await Daemon.start(); });
@@ -44,6 +46,24 @@ for (const title of [`RETRACTED: ${TITLE}`, `RETRACTED ARTICLE: ${TITLE}`, `${TI
     await body(review.admin.ask('POST', `${review.path}/imports/${id}/undo`, { headers: { Prefer: 'wait=30' } }));
     assert.deepEqual(await marks(), [[TITLE, undefined]]);
   });
+
+test('a retraction of a merged record marks the study that remains, until its import is undone', async () => {
+  const review = await Review.create(daemon), marks = async () => (await studiesOf(review)).map(study => study['retracted']);
+  await review.addStudies([{ title: TITLE, doi: '10.5555/honey' }, { title: TITLE, pmid: '7' }]);
+  await merge(review, review.studies[0]!, review.studies[1]!);
+  const { id } = await importText(review, `title,doi\nRETRACTED: ${TITLE},10.5555/honey\n`);
+  assert.deepEqual(await marks(), [true]);
+  await verified(review);
+  await body(review.admin.finish(`${review.path}/imports/${id}/undo`));
+  assert.deepEqual(await marks(), [undefined]);
+  await verified(review);
+});
+
+test('conference records under one DOI stay apart if one has a subtitle', async () => {
+  const review = await Review.create(daemon);
+  await importText(review, [TITLE, `${TITLE}: quality of life`].map(title => `TY  - CONF\nTI  - ${title}\nDO  - 10.5555/meeting\nER  - \n`).join(''));
+  assert.equal((await studiesOf(review)).length, 2);
+});
 
 test('a retracted duplicate marks the study that it is merged with', async () => {
   const review = await Review.create(daemon), rest = `${TITLE},Lund A; Moe B,2020,Cough,3,11-19`;

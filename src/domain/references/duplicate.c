@@ -43,7 +43,7 @@ static const struct rule merge_rules[] = {
     {.agree = TITLE | IDENTIFIER},
     {.agree = TITLE | AUTHORS | SOURCE | PAGES},
     {.agree = TITLE | LONG_TITLE | SOURCE | PAGES},
-    {.agree = TITLE | LONG_TITLE | AUTHORS | SOURCE, .never_differ = FORMAT},
+    {.agree = TITLE | LONG_TITLE | AUTHORS | SOURCE, .never_differ = FORMAT | JOURNAL},
     {.agree = TITLE | OWN_TITLE | AUTHORS | SOURCE | ISSUE},
     {.agree = CLOSE_TITLE | AUTHORS | SOURCE | ARTICLE},
 };

@@ -87,6 +87,18 @@ int evd_sketch_common(const struct evd_sketch *a, const struct evd_sketch *b) {
 
 /* Titles. */
 
+/* A long one is the title in another language. Others, such as "[protocol]", tell publications apart. */
+static bool is_database_note(struct evd_text note) {
+    enum { TRANSLATION_BYTES = 40 };
+    return note.size_bytes >= TRANSLATION_BYTES || !contains_any(note, WORDS("a", "e", "i", "o", "u")) ||
+           contains_any(note, WORDS("[review]", " refs]", "abstract", "letter", "comment", "editorial", "errat",
+                                    "correct", "retract", "isrctn", "article in", "[in ", "arabic", "bulgarian",
+                                    "chinese", "croatian", "czech", "danish", "dutch", "english", "finnish", "french",
+                                    "german", "greek", "hebrew", "hungarian", "italian", "japanese", "korean",
+                                    "norwegian", "persian", "polish", "portuguese", "romanian", "russian", "serbian",
+                                    "slovak", "spanish", "swedish", "turkish", "ukrainian"));
+}
+
 /* Drops trailing notes such as "[Review] [16 refs] [French]". A translated title is itself in brackets. */
 static struct evd_text without_notes(struct evd_text title) {
     int depth = 0;
@@ -94,7 +106,9 @@ static struct evd_text without_notes(struct evd_text title) {
         char c = title.bytes[at];
         if (depth == 0 && c != ']' && c != ' ' && c != '.' && c != '"') break;
         depth += (c == ']') - (c == '[');
-        if (c == '[' && depth == 0) title.size_bytes = at;
+        if (c != '[' || depth != 0) continue;
+        if (!is_database_note(after(title, at))) break;
+        title.size_bytes = at;
     }
     return title;
 }
@@ -260,6 +274,7 @@ bool evd_study_is_in_supplement(const struct evd_study *study) {
     pages = take_until(&pages, ";");
     return contains_any(study->journal, WORDS("conference", "congress", "meeting", "suppl")) ||
            contains_any(study->issue, WORDS("sup", "s1", "s2", "s3", "s4", "abstr")) ||
+           contains_any(study->reference_type, WORDS("conf", "abst")) ||
            contains_any(study->volume, WORDS("sup", "conference")) ||
            contains_any(study->title, WORDS("abstract]", "[abstract", "(abstract")) ||
            contains_any(pages, WORDS("sup")) || (evd_first_page(pages) > 0 && contains_any(pages, WORDS("s", "a")));

@@ -23,6 +23,19 @@ static bool contains_any(struct evd_text text, const char *const *marks) {
     return false;
 }
 
+/* As the databases spell their publication types. A paper about "retracted publications" is not retracted. */
+static bool has_retraction_keyword(struct evd_text keywords) {
+    for (size_t start = 0, at = 0; keywords.size_bytes > 0 && at <= keywords.size_bytes; at++) {
+        if (at < keywords.size_bytes && strchr(";,/*|\n", keywords.bytes[at]) == NULL) continue;
+        struct evd_text keyword = evd_text_trim((struct evd_text){keywords.bytes + start, at - start});
+        if (evd_text_equal(keyword, EVD_TEXT("Retracted Publication")) ||
+            evd_text_equal_ignoring_case(keyword, EVD_TEXT("retracted article")))
+            return true;
+        start = at + 1;
+    }
+    return false;
+}
+
 bool evd_reference_is_retracted(const struct evd_study_row *reference) {
     static const char *const prefixes[] = {
         "retracted:",   "retracted :",          "retracted article:",  "retracted chapter:",      "withdrawn:",
@@ -31,10 +44,9 @@ bool evd_reference_is_retracted(const struct evd_study_row *reference) {
     static const char *const notes[] = {
         "[retracted]",        "(retracted)", "(retracted article", "[retracted in", "[retraction in",
         "(retraction of vol", NULL};
-    static const char *const keywords[] = {"retracted publication", "retracted article", NULL};
     return evd_text_trim(reference->retraction).size_bytes > 0 ||
            starts_with_any(evd_text_trim(reference->title), prefixes) || contains_any(reference->title, notes) ||
-           contains_any(reference->keywords, keywords);
+           has_retraction_keyword(reference->keywords);
 }
 
 bool evd_study_is_retracted(const struct evd_study *study) {

@@ -12,21 +12,28 @@ import { KeyButton } from './key-button';
 export function PairQueue({ version, onChanged }: { version: unknown; onChanged: () => void }) {
   const { api } = useProject();
   const [cursor, setCursor] = useState<string>();
-  const [last, setLast] = useState<Decision>();
+  const [last, setLast] = useState<Decision & { pair?: Pair | null }>();
+  // An undone pair may have another place in the queue, yet the next key is meant for it.
+  const [undone, setUndone] = useState<Pair | null>();
   const [linking, setLinking] = useState<string>();
   const [decided, setDecided] = useState(0);
-  const shown = useRead(['duplicate pair', cursor, version], () => readPair(api, cursor));
+  const next = useRead(['duplicate pair', cursor, version], () => readPair(api, cursor));
+  const shown = undone ? { ...next, value: undone } : next;
   const size = useRead(['duplicate count', version], () => api.get('/duplicates/count', {}));
   // Each decision moves other buttons or another pair under the pointer.
   const action = useActionOn(`${shown.value?.id} ${linking} ${decided}`);
   async function decide(request: Promise<Decision | undefined>) {
+    let returned: Pair | null | undefined;
     try {
-      setLast(await request);
+      const decision = await request;
+      if (!decision) returned = last?.pair;
+      setLast(decision && { ...decision, pair: shown.value });
       setLinking(undefined);
     } finally {
       void size.reload();
       onChanged();
-      await shown.reload();
+      await next.reload();
+      setUndone(returned);
       setDecided(decided + 1);
     }
   }
@@ -44,7 +51,7 @@ export function PairQueue({ version, onChanged }: { version: unknown; onChanged:
       <KeyButton letter="N" action={action} onPress={() => decide(dismiss(api, pair))}>
         Not duplicates
       </KeyButton>
-      <KeyButton letter="S" kind="quiet" action={action} onPress={() => setCursor(pair.next)}>
+      <KeyButton letter="S" kind="quiet" action={action} onPress={() => (setUndone(undefined), setCursor(pair.next))}>
         Skip
       </KeyButton>
     </>

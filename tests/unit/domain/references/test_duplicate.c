@@ -51,9 +51,12 @@ static const struct {
     {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res|12|01-Feb"},
     {EVD_DUPLICATE_CERTAIN, "Hip surgery" BY "|Gait|12|1021|21-22", "Hip surgery" BY "|Gait Res|12|1022|21-22"},
     {EVD_DUPLICATE_PROBABLE, PAPER, TITLE "|Okafor N|2014|J Gait Res"},
-    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|Zeitschrift für Ganganalyse|12"},
+    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|Zeitschrift für Ganganalyse|12||211"},
     {EVD_DUPLICATE_CERTAIN, PAPER "|10.1/a(1)", TITLE BY "|||||10.1/a%281%29/full"},
     /* Siblings. */
+    {EVD_DUPLICATE_PROBABLE, PAPER, TITLE BY "|Age and Mobility|12"},
+    {EVD_DUPLICATE_PROBABLE, PAPER, TITLE " [study protocol]" BY SOURCE},
+    {EVD_DUPLICATE_PROBABLE, TITLE " [protocol]" BY SOURCE, TITLE " [results] [German]" BY SOURCE},
     {EVD_DUPLICATE_PROBABLE, PAPER, "Grip strength in tennis players" BY "|J Gait Res|12|4|211-219"},
     {EVD_DUPLICATE_PROBABLE, PAPER, "Grip strength in tennis players" BY SOURCE "|211-219"},
     {EVD_DUPLICATE_PROBABLE, TITLE "|Wang XM; Li H|2015" SOURCE, TITLE "|Wang DW; Zhao M; Sun L|2015" SOURCE},

@@ -64,6 +64,7 @@ START_TEST(a_retraction_needs_the_mark_of_a_publisher_or_database) {
         {"A trial (Retracted article. See vol. 3)", "", true},
         {"A trial [Retracted]", "", true},
         {"A trial", "Humans; Retracted Publication", true},
+        {"A survey", "retracted publication; Retracted articles", false},
         {"Retracted rotator cuff tears", "retraction", false},
         {"Retraction of canines: a trial", "", false},
         {NULL, NULL, false},
