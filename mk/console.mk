@@ -57,6 +57,7 @@ check-console check-console-full check-console-firefox check-caddy: console $(PR
 # guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant
 guide-pictures:
 	@rm -rf $(BUILD)/pictures && mkdir -p $(BUILD)/pictures
-	@$(MAKE) --no-print-directory check-console CONSOLE_TESTS=$(MAIN_STORY) EVIDENCED_TEST_DATA= PICTURES=$(BUILD)/pictures
+	@$(MAKE) --no-print-directory check-console EVIDENCED_TEST_DATA= PICTURES=$(BUILD)/pictures \
+	    CONSOLE_TESTS='$(MAIN_STORY) $(addprefix tests/console/,ranking.test.ts table.test.ts)'
 	@cd $(BUILD)/pictures && for picture in *.png; do \
 	    pngquant --force --strip --nofs --output $(CURDIR)/docs/guide/$$picture 48 $$picture || exit; done

@@ -94,10 +94,10 @@ export async function audit(page: Page, name: string): Promise<void> {
 }
 
 /** Saves a picture for the guide if PICTURES names a directory. */
-export async function picture(page: Page, name: string, height = 680): Promise<void> {
+export async function picture(page: Page, name: string, height = 680, width = 1120): Promise<void> {
   const directory = process.env['PICTURES'];
   if (!directory) return;
-  await page.setViewportSize({ width: 1120, height });
+  await page.setViewportSize({ width, height });
   await page.evaluate('scrollTo(0, 0)');
   await page.mouse.move(0, 0);
   await page.screenshot({ path: join(directory, `${name}.png`), caret: 'initial' });

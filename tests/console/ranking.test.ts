@@ -5,7 +5,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { ranked, screenNext } from '../http/support/ranking.js';
 import { Review } from '../http/support/review.js';
 import { Screening } from '../http/support/screening.js';
-import { audit, click, faults, launch, newProfile, sees, skip } from './browser.js';
+import { audit, click, faults, launch, newProfile, picture, sees, skip } from './browser.js';
 
 test('screening stops by the test, and can be reopened; a broken chain is repaired', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
@@ -26,6 +26,7 @@ test('screening stops by the test, and can be reopened; a broken chain is repair
   await page.getByLabel('Recall target').selectOption('80%');
   await sees(page, /recall is at least 80%, with 95% confidence.*saves you 8 studies, 26%/);
   await audit(page, 'stopping');
+  await picture(page, 'stopping', 960);
   await click(page, 'Close screening');
   await sees(page, '8 studies were set aside without screening');
   await click(page, 'Reopen screening');

@@ -1,8 +1,10 @@
 // Outcome tables, from the reviewers' keys to the effect table.
 import assert from 'node:assert/strict';
-import { audit, click, question, sees } from './browser.js';
+import { upload } from '../http/support/full_texts.js';
+import { body } from '../http/support/screening.js';
+import { audit, click, picture, question, sees } from './browser.js';
 import { story } from './stories.js';
-import { cell, countActions, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
+import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
 
 const PAIN = listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks', '12 weeks'] } });
 const RESULTS = [['12.1', '3.4', '40'], ['15.2', '3.9', '41'], ['9.5', '2.8', '38'], ['14.7', '4.1', '39']];
@@ -88,4 +90,25 @@ story('pasted cells stay apart, and a paste can be undone', async () => {
   await page.reload();
   await question(page, 'Pain, 12 weeks, Aspirin: Mean').getByRole('img', { name: 'Note: x' }).waitFor();
   assert.equal(await numbers(page, 'Pain'), '954|412||9|NR|7|8|||||');
+});
+
+story("a paper's table is pasted beside its PDF", async () => {
+  const { review, ada, show } = await trial(PAIN), printer = await (await show(ada, 'studies')).context().newPage();
+  const rows = RESULTS.map(([mean, sd, n], at) => `<tr><td>${at < 2 ? 4 : 12} weeks<td>${at % 2 ? 'Placebo' : 'Aspirin'}<td>${mean} (${sd})<td>${n}`);
+  await printer.setContent(`<body style="margin: 36px; font: 14px/1.5 serif"><h3>Aspirin for knee pain: a randomised trial</h3><i>An invented study</i>
+    <h4>Methods</h4>We randomised 81 adults with knee pain to aspirin or placebo, in parallel groups. They marked their pain on a line of 100 mm.
+    <h4>Results</h4>Pain was lower with aspirin at both times. Two people in each group did not return at 12 weeks.<h4>Table 2. Pain in millimetres</h4>
+    <table style="width: 100%; font: inherit; text-align: left; border-block: 1px solid"><tr><th>Time<th>Group<th>Mean (SD)<th>n${rows.join('')}</table>`);
+  await body(upload(review, ada, review.studies[0]!, await printer.pdf({ format: 'A5' }), 'name=paper.pdf'));
+  await body(review.admin.post(`${review.path}/stages/${review.stage}/name`, { name: 'Data extraction' }));
+  const page = await show(ada, 'extract');
+  await page.locator('.textLayer span').first().waitFor({ state: 'attached' });
+  await page.getByRole('radio', { name: 'Parallel groups' }).check();
+  await nameArms(page, 'Aspirin', 'Placebo');
+  await page.getByRole('checkbox', { name: 'Pain' }).check();
+  await paste(cell(page, 'Pain, 4 weeks, Aspirin: Mean'), RESULTS.map(([mean, sd, n]) => `${mean} (${sd}) ${n}`).join('\n'));
+  await sees(page, '12 cells');
+  assert.equal(await numbers(page, 'Pain'), RESULTS.flat().join('|'));
+  await sees(page, 'Draft saved');
+  await picture(page, 'outcomes', 1000, LAPTOP.width);
 });

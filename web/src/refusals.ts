@@ -91,7 +91,8 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
       'This reviewer has the opposite decision in another row or file. Correct the file, or undo the other one.',
   },
   unmappedReviewer: {
-    sentence: 'It is not clear whose work this is. Add each name in the file under “Who is who”, and choose a member.',
+    sentence:
+      'It is not clear whose work this is. Choose a member for each name, under “Who is who”. Add any that are missing.',
   },
   unmatchedRow: { sentence: 'No study in the project matches this row.', remedies: [manage('Import it', 'import')] },
 };
