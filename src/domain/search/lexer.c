@@ -220,6 +220,8 @@ static struct evd_search_token read_token(struct evd_search_source *source, cons
         if (token.text.size_bytes == 0) return read_word(source, at, previous);
         token.fields = suffix_fields(token.text);
     }
+    if (evd_text_starts_with(token.text, EVD_TEXT("[mp=")))
+        evd_search_fail(source, token.text, "is a note that Ovid adds. Delete it.");
     if (token.kind == TOKEN_TAG && token.fields == 0)
         evd_search_fail(source, token.text,
                         "is not a supported field tag. Use keyword: for subject headings, or quotes for plain text.");

@@ -11,6 +11,7 @@
  */
 #include "domain/search/lexer.h"
 #include "evidenced/base/arena.h"
+#include "evidenced/base/ascii.h"
 #include "evidenced/domain/references/study_identity.h"
 
 #include <assert.h>
@@ -118,6 +119,41 @@ static struct evd_search_query *identifier_of(struct evd_text text, unsigned fie
     return NULL;
 }
 
+/* The size of the initials that end "Lund S" or "Lund AB.", or 0. */
+static size_t initials_bytes(struct evd_text name) {
+    enum { MOST_INITIALS = 3 };
+    size_t start = name.size_bytes, capitals = 0;
+    for (; start > 0 && name.bytes[start - 1] != ' '; start--) {
+        char c = name.bytes[start - 1];
+        if (c != '.' && (c < 'A' || c > 'Z')) return 0;
+        capitals += c != '.';
+    }
+    return start > 0 && capitals > 0 && capitals <= MOST_INITIALS && name.bytes[start] != '.' ? name.size_bytes - start
+                                                                                              : 0;
+}
+
+/* Records spell given names out or not, before or after the surname. NULL unless the text ends in initials. */
+static struct evd_search_query *person_of(struct parser *parser, struct evd_text text) {
+    struct evd_arena *arena = parser->source.arena;
+    const struct evd_text surname = {text.bytes, text.size_bytes - initials_bytes(text)};
+    struct evd_search_term *words = surname.size_bytes < text.size_bytes ? terms_of(parser, surname) : NULL,
+                           *last = words;
+    struct evd_search_query *any = NULL;
+    if (words == NULL) return NULL;
+    while (last->next != NULL)
+        last = last->next;
+    for (size_t at = surname.size_bytes; at < text.size_bytes; at++) {
+        const char letter = evd_ascii_lower(text.bytes[at]);
+        if (letter == '.') continue;
+        struct evd_search_term *initial = evd_search_term_new((struct evd_text){&letter, 1}, arena);
+        initial->is_prefix = true;
+        if (last->next == NULL) last->next = evd_arena_copy(arena, initial, sizeof *initial);
+        initial->next = terms_of(parser, surname);
+        any = evd_search_join(EVD_SEARCH_OR, any, evd_search_phrase_new(initial, IN_AUTHORS, arena), arena);
+    }
+    return evd_search_join(EVD_SEARCH_OR, any, evd_search_phrase_new(words, IN_AUTHORS, arena), arena);
+}
+
 /* NULL without an error when the text has no word. */
 static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text text, unsigned fields) {
     struct evd_arena *arena = parser->source.arena;
@@ -125,6 +161,8 @@ static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text t
     struct evd_search_query *identifier = identifier_of(text, fields, arena);
     if (identifier != NULL) return identifier;
     if (fields > IN_YEAR) return fail(parser, text, fields == IN_DOI ? "is not a whole DOI." : "is not a PMID.");
+    struct evd_search_query *person = fields == IN_AUTHORS ? person_of(parser, text) : NULL;
+    if (person != NULL) return person;
     struct evd_search_term *terms = terms_of(parser, text);
     if (terms == NULL) return NULL;
     struct evd_search_query *phrase = evd_search_phrase_new(terms, fields == 0 ? IN_DEFAULT : fields, arena);
@@ -136,17 +174,24 @@ static struct evd_text text_between(const struct evd_search_token *first, const 
     return (struct evd_text){first->text.bytes, (size_t)(last->text.bytes - first->text.bytes) + last->text.size_bytes};
 }
 
-/* All of the tokens up to `end`, in any order. The word before "et al" is an author. */
+static bool is_et_al(const struct evd_search_token *word) {
+    return word[0].kind == TOKEN_WORD && word[1].kind == TOKEN_WORD && word[1].text.size_bytes <= strlen("al.,") &&
+           evd_search_et_al_end(text_between(word, word + 1), 0) > 0;
+}
+
+/* All of the tokens up to `end`, in any order. The name before "et al" is an author. */
 static struct evd_search_query *parse_words(struct parser *parser, const struct evd_search_token *end,
                                             unsigned fields) {
     struct evd_search_query *all = NULL;
     while (parser->token < end) {
         const struct evd_search_token *word = parser->token++;
-        bool is_author = (fields == 0 || fields == IN_AUTHORS) && word[1].kind == TOKEN_WORD &&
-                         word[2].kind == TOKEN_WORD && word[2].text.size_bytes <= strlen("al.,") &&
-                         evd_search_et_al_end(text_between(word + 1, word + 2), 0) > 0;
-        if (is_author) parser->token += 2;
-        all = evd_search_join(EVD_SEARCH_AND, all, leaf_of(parser, word->text, is_author ? IN_AUTHORS : fields),
+        const struct evd_search_token *last =
+            word +
+            (word[1].kind == TOKEN_WORD && initials_bytes(text_between(word, word + 1)) > 0 && is_et_al(word + 2));
+        bool is_author = (fields == 0 || fields == IN_AUTHORS) && is_et_al(last + 1);
+        struct evd_text text = text_between(word, is_author ? last : word);
+        if (is_author) parser->token = last + 3;
+        all = evd_search_join(EVD_SEARCH_AND, all, leaf_of(parser, text, is_author ? IN_AUTHORS : fields),
                               parser->source.arena);
     }
     return all;
@@ -261,6 +306,31 @@ static bool combines_line_numbers(const struct evd_search_token *token) {
     return has_operator;
 }
 
+static bool is_line_number(const struct evd_search_token *token) {
+    size_t digits = strspn(token->text.bytes, "0123456789");
+    return token->kind == TOKEN_WORD && digits > 0 && digits < YEAR_DIGITS &&
+           digits + (token->text.bytes[digits] == '.') == token->text.size_bytes;
+}
+
+/* The number in a pasted line such as "2. a.tw.", "1 and a.tw." or "limit 3 to humans", or NULL. */
+static const struct evd_search_token *find_line_number(const struct evd_search_token *first) {
+    bool has_tag = false;
+    for (const struct evd_search_token *token = first; token->kind != TOKEN_END; token++)
+        has_tag |= token->kind == TOKEN_TAG;
+    if (is_line_number(first) && first[1].kind != TOKEN_TAG && first[1].kind != TOKEN_END &&
+        (has_tag || first[1].kind == TOKEN_OPEN || first->text.bytes[first->text.size_bytes - 1] == '.'))
+        return first;
+    if (evd_text_equal_ignoring_case(first->text, EVD_TEXT("limit")) && is_line_number(first + 1)) return first + 1;
+    for (const struct evd_search_token *token = first; has_tag && token->kind != TOKEN_END; token++) {
+        if (token->kind != TOKEN_WORD && token->kind != TOKEN_OPEN) continue;
+        const struct evd_search_token *end = operand_end(token, false);
+        bool has_field = end->kind == TOKEN_TAG || (token > first && token[-1].kind == TOKEN_FIELD);
+        if (!has_field && end == token + 1 && is_line_number(token)) return token;
+        if (has_field || token->kind == TOKEN_WORD) token = end - 1;
+    }
+    return NULL;
+}
+
 const struct evd_search_query *evd_search_query_parse(struct evd_text text, struct evd_arena *arena,
                                                       struct evd_search_error *ret_error) {
     struct parser parser = {.source = {.arena = arena}};
@@ -268,6 +338,10 @@ const struct evd_search_query *evd_search_query_parse(struct evd_text text, stru
     if (combines_line_numbers(parser.token))
         fail(&parser, parser.source.text,
              "refers to lines of a search history. Write out their terms, or put the numbers in quotes.");
+    const struct evd_search_token *line = find_line_number(parser.token);
+    if (line != NULL)
+        fail(&parser, line->text,
+             "looks like a line number of a search history. Delete it, write out that line's terms, or use quotes.");
     const struct evd_search_query *query = parse_query(&parser, 0);
     if (parser.token->kind != TOKEN_END) fail(&parser, parser.token->text, "was never opened.");
     if (parser.source.error.position > 0) {
