@@ -184,8 +184,44 @@ static void note_doubt(const struct evd_results_page *page, const struct evd_res
     note(page, study, observed);
 }
 
+static void add_to_groups(struct evd_results_page *page, const struct evd_result_study *study) {
+    if (study->reason != EVD_NOT_OMITTED || !page->effect_form.has_results) return;
+    const struct evd_effect_table table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
+    for (size_t i = 0; i < table.effect_count; i++) {
+        const struct evd_result *result = table.effects[i].treatment;
+        const struct evd_result_subject subject =
+            evd_spellings_apply(&page->results->spellings, result->subject, page->file_arena, page->arena);
+        evd_analysis_groups_add(&page->results->groups, study->labelled->id, result->type, subject, page->file_arena);
+    }
+}
+
+/* One finding for the form, which names one study of each group. */
+static void check_groups(struct evd_results_page *page) {
+    const struct evd_analysis_groups *groups = &page->results->groups;
+    struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_SPLIT_ANALYSIS, .form = page->stream->part.form};
+    struct evd_uuids studies = {0};
+    struct evd_buffer names;
+    evd_buffer_init(&names, page->arena, EVD_KIB);
+    for (size_t i = 0; i < groups->count; i++) {
+        const struct evd_analysis_group *group = groups->items[i];
+        if (!evd_analysis_group_may_be_split(groups, i)) continue;
+        evd_buffer_print(&names, "%s%s%s%s (%zu %s)", names.size_bytes > 0 ? "; " : "", group->outcome.bytes,
+                         group->time.size_bytes > 0 ? ", " : "", group->time.bytes, group->study_count,
+                         group->study_count == 1 ? "study" : "studies");
+        if (!evd_uuids_contain(studies, group->last_study))
+            EVD_LIST_PUT(page->arena, studies, NULL, &group->last_study);
+    }
+    observed.detail = evd_buffer_text(&names);
+    evd_checklist_add_fact(&observed.facts, observed.detail); /* the detail may be cut */
+    for (size_t i = 0; i < studies.count; i++) {
+        observed.study = studies.items[i];
+        evd_checks_note(page->stream->checks, observed);
+    }
+}
+
 static void check_result(struct evd_results_page *page, const struct evd_result_study *study) {
     struct evd_omission *omissions = NULL;
+    add_to_groups(page, study);
     if (study->reason == EVD_OMITTED_OUTDATED || study->reason == EVD_OMITTED_QUERIED)
         note_doubt(page, study);
     else
@@ -196,6 +232,6 @@ static void check_result(struct evd_results_page *page, const struct evd_result_
             check_quotes(page, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
 }
 
-const struct evd_result_format evd_checks_result_format = {.study = check_result};
+const struct evd_result_format evd_checks_result_format = {.study = check_result, .end = check_groups};
 const struct evd_export_source evd_source_check_results = {
     .read = evd_results_read, .refuse = evd_results_refuse, .write = evd_results_write};

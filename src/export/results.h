@@ -6,6 +6,7 @@
 #ifndef EVIDENCED_SRC_EXPORT_RESULTS_H
 #define EVIDENCED_SRC_EXPORT_RESULTS_H
 
+#include "evidenced/domain/results/analysis_groups.h"
 #include "evidenced/domain/results/bias_table.h"
 #include "evidenced/domain/results/effect_table.h"
 #include "evidenced/domain/results/result_table.h"
@@ -18,6 +19,7 @@ struct evd_results {
     size_t next; /* among the labels */
     struct evd_result_columns columns;
     struct evd_spellings spellings;
+    struct evd_analysis_groups groups;
     struct evd_bias_row *figure_rows;
     size_t figure_count, figure_capacity;
 };

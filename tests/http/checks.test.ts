@@ -11,7 +11,7 @@ import { approve, choose, reconcile } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { find, paper, read } from './support/merging.js';
 import { closeScreening, ranked } from './support/ranking.js';
-import { cells, exported, flatten, questions } from './support/results.js';
+import { cells, complete, exported, flatten, questions } from './support/results.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -82,6 +82,21 @@ test('screening is checked without showing a blinded caller any vote', async () 
   assert.match((await ofKind(review, 'flowWarning'))[0]!.detail!, /not put screening in one order/);
   assert.ok((await open(review)).includes('sameName maybe split sure waiting'));
   assert.ok((await open(review, blinded)).includes('sameName maybe split sure'));
+});
+
+test('an outcome that one study names differently is a finding', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, [...questions.slice(2, 5), { id: 'outcome', label: 'Outcomes', kind: 'unit', unit: 'arm', measures: 'outcome' },
+    { id: 'events', label: 'Events', kind: 'integer', unit: 'outcome', measures: 'events' }]);
+  await review.addStudies(['Abbott', 'Berg', 'Chen'].map(name => ({ title: name, authors: name, year: 2020 })));
+  for (const [at, outcome] of ['Death', 'death', 'Mortality'].entries()) {
+    assert.deepEqual(await ofKind(review, 'splitAnalysis'), []);
+    const instances = [false, true].map(control => ({ arm: `${control}`, control, n: 50, outcome: { instances: [{ outcome, events: 3 }] } }));
+    await complete(review, ada, review.studies[at]!, { arm: { instances } });
+    await approve(review);
+  }
+  assert.deepEqual((await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail), ['Death (2 studies); Mortality (1 study)']);
+  assert.ok((await open(review)).includes('splitAnalysis Berg Chen'));
 });
 
 test('two extractors of one name are a finding, for administrators only', async () => {

@@ -1,5 +1,6 @@
 #include "../forms.h"
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/results/analysis_groups.h"
 #include "evidenced/domain/results/checklist.h"
 #include "evidenced/domain/studies/quoted_number.h"
 
@@ -102,6 +103,30 @@ START_TEST(an_id_covers_the_cases_beyond_the_limits_in_any_order) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: checks before publishing", a_number_is_found_in_any_spelling_but_not_inside_another,
+START_TEST(groups_of_one_type_without_a_common_study_may_be_one) {
+    static const struct {
+        uint8_t study;
+        enum evd_result_type type;
+        const char *outcome, *time;
+        bool is_first_split;
+    } steps[] = {{1, EVD_RESULT_RATE, "Falls", "12 weeks", false},
+                 {1, EVD_RESULT_RATE, "Falls", "1 year", false},
+                 {2, EVD_RESULT_MEDIAN, "Pain", "12 weeks", false},
+                 {2, EVD_RESULT_RATE, "Falls", "Week 12", true},
+                 {2, EVD_RESULT_RATE, "Falls", "12 weeks", false}};
+    struct evd_arena memory = {.cap_bytes = SIZE_MAX};
+    struct evd_analysis_groups groups = {0};
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        const struct evd_result_subject subject = {.outcome = evd_text_from(steps[i].outcome),
+                                                   .time = evd_text_from(steps[i].time)};
+        evd_analysis_groups_add(&groups, (evd_uuid){{steps[i].study}}, steps[i].type, subject, &memory);
+        ck_assert_int_eq(evd_analysis_group_may_be_split(&groups, 0), steps[i].is_first_split);
+    }
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: checks before publishing", groups_of_one_type_without_a_common_study_may_be_one,
+              a_number_is_found_in_any_spelling_but_not_inside_another,
               a_retraction_needs_the_mark_of_a_publisher_or_database,
               an_id_covers_the_cases_beyond_the_limits_in_any_order)

@@ -1,0 +1,34 @@
+/*
+ * A form's results by outcome and time, as they are pooled. Pure.
+ *
+ * Two groups of one type that share no study may be one under two names, such as "Death" and "Mortality".
+ */
+#ifndef EVIDENCED_DOMAIN_ANALYSIS_GROUPS_H
+#define EVIDENCED_DOMAIN_ANALYSIS_GROUPS_H
+
+#include "evidenced/domain/results/effect_table.h"
+
+enum { EVD_MOST_ANALYSIS_GROUPS = 256 }; /* later ones are not compared */
+
+struct evd_analysis_group {
+    struct evd_text outcome, time;
+    enum evd_result_type type;
+    evd_uuid last_study;
+    size_t study_count;
+    bool shares_study[EVD_MOST_ANALYSIS_GROUPS];
+};
+
+/* Starts zeroed. */
+struct evd_analysis_groups {
+    struct evd_analysis_group *items[EVD_MOST_ANALYSIS_GROUPS];
+    size_t count;
+};
+
+/** A study's results must be added one after another. Names are compared exactly, and copied to the arena. */
+void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
+                             struct evd_result_subject subject, struct evd_arena *arena);
+
+/** Is there a group of the same type that has none of this one's studies? */
+bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at);
+
+#endif

@@ -1,0 +1,37 @@
+#include "evidenced/domain/results/analysis_groups.h"
+
+#include <assert.h>
+
+static bool is_group_of(const struct evd_analysis_group *group, enum evd_result_type type,
+                        struct evd_result_subject subject) {
+    return group->type == type && evd_text_equal(group->outcome, subject.outcome) &&
+           evd_text_equal(group->time, subject.time);
+}
+
+void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
+                             struct evd_result_subject subject, struct evd_arena *arena) {
+    size_t at = 0;
+    subject.outcome = evd_text_cut(subject.outcome, EVD_LIMIT_NAME_BYTES);
+    subject.time = evd_text_cut(subject.time, EVD_LIMIT_NAME_BYTES);
+    while (at < groups->count && !is_group_of(groups->items[at], type, subject))
+        at++;
+    if (at == EVD_MOST_ANALYSIS_GROUPS) return;
+    if (at == groups->count) {
+        const struct evd_analysis_group first = {
+            .outcome = evd_text_copy(arena, subject.outcome), .time = evd_text_copy(arena, subject.time), .type = type};
+        groups->items[groups->count++] = evd_arena_copy(arena, &first, sizeof first);
+    }
+    struct evd_analysis_group *group = groups->items[at];
+    group->study_count += !evd_uuid_equal(group->last_study, study);
+    group->last_study = study;
+    for (size_t i = 0; i < groups->count; i++)
+        if (evd_uuid_equal(groups->items[i]->last_study, study))
+            group->shares_study[i] = groups->items[i]->shares_study[at] = true;
+}
+
+bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at) {
+    assert(at < groups->count);
+    for (size_t i = 0; i < groups->count; i++)
+        if (groups->items[i]->type == groups->items[at]->type && !groups->items[at]->shares_study[i]) return true;
+    return false;
+}
