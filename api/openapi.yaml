@@ -30460,7 +30460,7 @@ paths:
         - Exports
       summary: Export references as a table
       description: |-
-        One row for each study: `studyId`, all bibliographic fields and `labels`. Importing the file restores fields and labels.
+        One row for each study: `studyId`, the bibliographic fields and `labels`. Importing the file restores them.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -30479,6 +30479,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: allFields
+          in: query
+          description: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -30580,6 +30586,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: allFields
+          in: query
+          description: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:

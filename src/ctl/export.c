@@ -22,6 +22,7 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_GOLD)) evd_ctl_query(&target, "gold", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_NAMES)) evd_ctl_query(&target, "names", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_READABLE)) evd_ctl_query(&target, "readable", EVD_TEXT("true"));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL_FIELDS)) evd_ctl_query(&target, "allFields", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
     for (size_t i = 0; i < sizeof of_flow / sizeof *of_flow; i++)
@@ -207,6 +208,8 @@ static enum evd_ctl_exit stream_references(struct evd_ctl *ctl, enum evd_ctl_pat
                                            enum evd_ctl_path ris) {
     if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris")) return stream_table(ctl, csv, xlsx);
     if (has_spreadsheet_option(ctl)) return evd_ctl_misuse(ctl, "--spreadsheet-* and --xlsx do not apply to RIS.");
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL_FIELDS))
+        return evd_ctl_misuse(ctl, "RIS has every field without --all-fields.");
     return stream_text(ctl, ris);
 }
 
@@ -218,7 +221,7 @@ static enum evd_ctl_exit references(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_references = {
     .name = "export references",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(RIS),
+    .takes = EXPORTING | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(RIS) | EVD_CTL_TAKES(ALL_FIELDS),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export a project's studies, with their ids, as CSV, XLSX or RIS.",
     .example = "evidencectl export references -o studies.ris",

@@ -6,6 +6,7 @@ queries:
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
   unsure: Add a last column `unsure`, which is true for a Maybe.
+  allFields: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
@@ -262,7 +263,7 @@ operations:
     tag: Exports
     summary: Export references as a table
     description: |
-      One row for each study: `studyId`, all bibliographic fields and `labels`. Importing the file restores fields and labels.
+      One row for each study: `studyId`, the bibliographic fields and `labels`. Importing the file restores them.
     response: "studyId,title,abstract\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,\r\n"
   ExportReferencesRis:
     tag: Exports

@@ -212,6 +212,7 @@ static void add_file(const struct evd_call *call, struct evd_export_archive *arc
                                                               .form = form,
                                                               .is_gold = (set->flags & GOLD) != 0,
                                                               .has_unsure = !evd_export_is_format_1(call),
+                                                              .has_all_fields = !evd_export_is_before_format_3(call),
                                                               .is_dormant = (set->flags & DORMANT) != 0};
     archive->files[archive->count++] =
         (struct evd_archive_file){.name = name, .data_class = evd_text_from(set->data_class)};

@@ -21,6 +21,7 @@
 #define TEXT       &evd_parameter_spreadsheet, &evd_parameter_bom
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
+#define REFERENCES &evd_parameter_as_of, &evd_parameter_all_fields
 #define FLOW       &evd_parameter_as_of, EVD_FLOW_PARAMETERS
 #define UPDATE     FLOW, &evd_parameter_previous
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
@@ -49,8 +50,8 @@ EXPORT(bias_summary, "ExportBiasSummary", FORM("risk-of-bias-summary.svg"), bias
 EXPORT(bias_robvis, "ExportBiasRobvis", FORM("risk-of-bias-robvis.csv"), bias_robvis, CSV(&evd_parameter_as_of));
 EXPORT(analysis_script, "ExportAnalysisScript", FORM("analysis.R"), analysis_script,
        .content_type = "text/plain; charset=utf-8", .query = EVD_QUERY(&evd_parameter_as_of));
-EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(&evd_parameter_as_of));
-EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(&evd_parameter_as_of));
+EXPORT(references_csv, "ExportReferencesCsv", "exports/references.csv", references, CSV(REFERENCES));
+EXPORT(references_xlsx, "ExportReferencesXlsx", "exports/references.xlsx", references, XLSX(REFERENCES));
 EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", references_ris,
        .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));

@@ -7,6 +7,7 @@
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_all_fields = {.name = "allFields", .kind = EVD_PARAMETER_FLAG};
 
 const struct evd_parameter evd_parameter_format_version = {
     .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 3};
@@ -42,6 +43,7 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
         .form = call->ids.form,
         .is_gold = source->results != NULL || evd_call_argument(call, &evd_parameter_gold).number != 0,
         .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
+        .has_all_fields = evd_call_argument(call, &evd_parameter_all_fields).number != 0,
         .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
         .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
     bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||

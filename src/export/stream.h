@@ -30,7 +30,7 @@ struct evd_export_source {
 struct evd_export_part {
     const struct evd_export_source *source;
     evd_uuid form;
-    bool is_gold, has_names, has_metadata, has_unsure;
+    bool is_gold, has_names, has_metadata, has_unsure, has_all_fields;
     bool is_dormant; /* it holds the sessions on studies that are in no stage of the form, and no others */
     bool has_header;
     int64_t records;
@@ -60,7 +60,7 @@ struct evd_export_stream {
 bool evd_export_is_current(const struct evd_call *call);
 
 extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
-    evd_parameter_format_version, evd_parameter_unsure;
+    evd_parameter_format_version, evd_parameter_unsure, evd_parameter_all_fields;
 
 /** Did the request ask for the rows and columns of format version 1? */
 bool evd_export_is_format_1(const struct evd_call *call);

@@ -52,7 +52,7 @@ static void write_row(const struct tagged_list *list, struct evd_sheet_writer *w
     if (list->is_ris)
         evd_reference_write_labelled_ris(row->study, evd_dataset_value_text(&tags, out->arena), out);
     else
-        evd_export_reference_row(writer, row->study, &row->tags);
+        evd_export_reference_row(writer, row->study, EVD_REFERENCE_COLUMNS, &row->tags);
 }
 
 void evd_tagged_list_send(struct evd_call *call, struct evd_tagged_rows rows) {

@@ -24,7 +24,7 @@ enum evd_reference_field {
     EVD_REFERENCE_ISSUE,
     EVD_REFERENCE_PAGES,
     EVD_REFERENCE_KEYWORDS,
-    EVD_REFERENCE_CORE_FIELDS, /* only those above identify a header, and are columns of the exported table */
+    EVD_REFERENCE_CORE_FIELDS, /* only those above identify a header, and are in every exported table */
     EVD_REFERENCE_TYPE = EVD_REFERENCE_CORE_FIELDS,
     EVD_REFERENCE_PUBLISHER,
     EVD_REFERENCE_EDITORS,

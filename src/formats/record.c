@@ -242,6 +242,12 @@ void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_referen
         store(builder, field, column, EVD_RANK_BEST, evd_reference_clean(field, strip(value), false));
 }
 
+static bool is_exported_field(const struct evd_record_builder *builder, const struct evd_column *column,
+                              enum evd_reference_field field) {
+    return builder->is_exact && field < EVD_REFERENCE_FIELDS &&
+           equals(column->name, evd_type_study_row.fields[field].key);
+}
+
 void evd_builder_add(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value) {
     value = strip(value);
     if (value.size_bytes == 0) return;
@@ -253,7 +259,7 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
     if (column->label != 0) append(&builder->labels[column->label - 1], column, "; ", value, EVD_LIMIT_NAME_BYTES);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_SLOTS; field++) {
         uint8_t rank = column->ranks[field];
-        bool is_guess = rank >= EVD_RANK_GUESS;
+        bool is_guess = rank >= EVD_RANK_GUESS && !is_exported_field(builder, column, field);
         if (rank == EVD_RANK_NONE || ((is_guess || field == EVD_REFERENCE_EMBEDDED_DOI) && builder->is_exact)) continue;
         if (!is_guess && has_former_reading(field)) store_former(builder, field, column, value);
         /* An unlabelled DOI in a note may be that of another study. */
@@ -426,7 +432,8 @@ static void revise_fields(struct evd_record_builder *builder, struct evd_source_
     struct evd_slot *type = &builder->slots[EVD_REFERENCE_TYPE];
     derive_paths(builder, source);
     /* Our RIS export writes JOUR for a study without a type. */
-    if (builder->has_study_id && type->rank != EVD_RANK_MAPPED && equals(evd_buffer_text(&type->value), "JOUR"))
+    if (builder->has_study_id && !builder->is_exact && type->rank != EVD_RANK_MAPPED &&
+        equals(evd_buffer_text(&type->value), "JOUR"))
         clear_slots(type, 1, builder->arena);
     if (builder->is_exact || builder->has_study_id) return;
     if (fill_from(builder, EVD_REFERENCE_DOI, EVD_REFERENCE_EMBEDDED_DOI)) source->revised_fields |= EVD_FIELDS_DOI;

@@ -5,9 +5,10 @@
 #include "formats/fields.h"
 #include "formats/scan.h"
 
-_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_CORE_FIELDS + 2, "every core field is exported");
+_Static_assert(EVD_REFERENCE_CORE_COLUMNS == EVD_REFERENCE_CORE_FIELDS + 2, "every core field is a core column");
+_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_FIELDS + 2, "every field is exported");
 
-enum { LABELS_COLUMN = EVD_REFERENCE_COLUMNS - 1 };
+enum { LABELS_COLUMN = EVD_REFERENCE_CORE_COLUMNS - 1 };
 
 static void percent_encode(struct evd_text value, const char *reserved, struct evd_buffer *out) {
     for (size_t i = 0; i < value.size_bytes; i++) {
@@ -34,7 +35,8 @@ static struct evd_text labels_cell(const struct evd_study *study, struct evd_are
 
 const char *evd_reference_column_name(size_t column) {
     if (column == LABELS_COLUMN) return "labels";
-    return column == 0 ? "studyId" : evd_type_study_row.fields[column - 1].key;
+    if (column == 0) return "studyId";
+    return evd_type_study_row.fields[column < LABELS_COLUMN ? column - 1 : column - 2].key;
 }
 
 struct evd_text evd_reference_cell(const struct evd_study *study, size_t column, struct evd_arena *arena) {
@@ -72,8 +74,9 @@ static bool write_tag(const char *tag, enum evd_reference_field field, struct ev
         evd_buffer_init(&decoded, out->arena, value.size_bytes);
         is_exact &= evd_text_equal(value, evd_entities_decode(value, &decoded));
     }
+    bool is_guess = strcmp(tag, "A2") == 0; /* the reader is stricter there, because A2 has other uses */
     return is_exact && value.size_bytes > 0 &&
-           evd_text_equal(value, evd_reference_clean(field, strip(until(value, "\r\n")), false));
+           evd_text_equal(value, evd_reference_clean(field, strip(until(value, "\r\n")), is_guess));
 }
 
 /* The reader joins them with "; ". */

@@ -36,10 +36,11 @@ function randomStudies(seed: number, count: number): Record<string, string | num
   const parts = ['a', 'NA', '007', '1.0', '12-', '=', '-', '@', "'", '"', '="1"', ',', ';', '; ', '\t', '\n', '\r\n', '\nER  - \n', '%0A', 'β', '🔬', '<r>', '</r>', '&', '_x0041_', 'http://a  b', '&amp;', ' and ', '|', 'TY  - JOUR'];
   const below = (bound: number) => (seed = seed * 48271 % 2147483647) % bound;
   const text = () => Array.from({ length: 1 + below(5) }, () => parts[below(parts.length)]).join('').trim() || '<r>&</r>';
-  const fields = ['title', 'abstract', 'authors', 'journal', 'url', 'pdfRelativePath', 'volume', 'issue', 'pages', 'keywords'];
+  const fields = ['title', 'abstract', 'authors', 'journal', 'url', 'pdfRelativePath', 'volume', 'issue', 'pages', 'keywords',
+    'publisher', 'editors', 'articleNumber', 'retraction', 'supplementPaths'];
   return Array.from({ length: count }, (_, i) => ({
     ...Object.fromEntries(fields.filter(() => below(5) > 0).map(field => [field, text()])),
-    customId: `00${i}`, doi: `10.1000/(a);${i}`, pmid: `${i + 1}`, openAlexId: `W${i}`, year: 1900 + below(130),
+    customId: `00${i}`, doi: `10.1000/(a);${i}`, pmid: `${i + 1}`, openAlexId: `W${i}`, year: 1900 + below(130), referenceType: i % 2 ? 'JOUR' : 'CHAP',
   }));
 }
 
@@ -50,13 +51,14 @@ test('exported references import again field for field', async () => {
   for (const format of ['csv', 'ris', 'xlsx']) {
     const file = join(folder, `references.${format}`), copy = await Review.create(daemon);
     assert.equal((await copy.admin.get(`${copy.path}/exports/references.${format}`)).status, 200);
-    ctl(source, 'export', 'references', '--bom', '-o', file);
+    ctl(source, 'export', 'references', '--bom', '-o', file, ...format === 'ris' ? [] : ['--all-fields']);
     const imported = await copy.admin.ask('POST', `${copy.path}/imports`, { text: readFileSync(file), headers: { 'Content-Type': 'application/octet-stream', Prefer: 'wait=30' } });
     assert.equal(imported.status, 200, imported.text);
-    const rows = parseRecords(ctl(copy, 'export', 'references', '--spreadsheet-raw'));
+    const rows = parseRecords(ctl(copy, 'export', 'references', '--spreadsheet-raw', '--all-fields'));
     assert.equal(rows.length, studies.length);
     for (const { studyId, ...row } of rows) {
       const filled = Object.fromEntries(Object.entries(row).filter(([, value]) => value !== ''));
+      if (format === 'ris') filled['referenceType'] ??= 'JOUR'; // there it also stands for a study without a type
       assert.deepEqual({ ...filled, year: Number(row['year']), format }, { ...studies[Number(row['customId'])], format });
       assert.equal(studyId!.length, 36);
     }

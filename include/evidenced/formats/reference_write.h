@@ -7,7 +7,10 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/dictionary.h"
 
-enum { EVD_REFERENCE_COLUMNS = 17 }; /* studyId, the fields of study_row up to keywords, labels */
+enum {
+    EVD_REFERENCE_CORE_COLUMNS = 17, /* studyId, the fields of study_row up to keywords, labels */
+    EVD_REFERENCE_COLUMNS = 23,      /* then the other fields */
+};
 
 const char *evd_reference_column_name(size_t column);
 

@@ -86,7 +86,10 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     about: 'For a reference manager or a bulk update.',
     files: (['ris', 'xlsx', 'csv'] as const).map((type) => ({
       name: `references.${type}`,
-      load: ({ api }) => api.file(`/exports/references.${type}`, {}),
+      load: ({ api }) =>
+        type === 'ris'
+          ? api.file('/exports/references.ris', {})
+          : api.file(`/exports/references.${type}`, {}, { allFields: true }),
     })),
   },
   {
