@@ -292,7 +292,7 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, const struct plan *plan) {
                                                     {"LEFT OUT", "left out"}};
     if (plan->is_dry) evd_ctl_print_line("Dry run: nothing was changed.");
     evd_ctl_show_table(ctl, plan->counts, columns, sizeof columns / sizeof *columns);
-    evd_ctl_print_line("Gold, unfinished sessions and earlier versions are not part of a recovery.");
+    evd_ctl_print_line("Gold, quotes, unfinished sessions and earlier versions are not part of a recovery.");
     evd_ctl_show_table(ctl, plan->lines, line_columns, sizeof line_columns / sizeof *line_columns);
     return plan->left_out == 0 ? EVD_CTL_DONE : EVD_CTL_FAIL(ctl, "Records left out: %zu.", plan->left_out);
 }

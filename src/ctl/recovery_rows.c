@@ -95,8 +95,7 @@ static void convert_decision(struct converter *self, const json_t *row) {
     if (!evd_recovery_is(row, "notes", "")) add_loss(self, "Its notes are left out.");
     if (!evd_recovery_is(row, "subReasons", "")) add_loss(self, "Its sub-reasons are left out.");
     if (evd_recovery_is(row, "unblinded", "true")) add_loss(self, "It is no longer marked as unblinded.");
-    if (evd_recovery_is(row, "unsure", "true")) add_loss(self, "It is an Include, and no longer a Maybe.");
-    append_cell(&self->line, cell_of(row, "decision"));
+    append_cell(&self->line, evd_recovery_is(row, "unsure", "true") ? EVD_TEXT("maybe") : cell_of(row, "decision"));
     append_cell(&self->line, evd_text_from(reason));
     end_row(self);
 }

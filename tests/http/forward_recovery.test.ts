@@ -39,7 +39,7 @@ function arms(...names: string[]): object[] {
 
 /** All votes and answers, with names in place of the ids that a recovery changes. */
 async function content(review: Review): Promise<string[]> {
-  const rows = [(await review.admin.get(`${review.path}/exports/decisions.csv`)).text, await answers(review)].flatMap(file => parseRecords(file));
+  const rows = [(await review.admin.get(`${review.path}/exports/decisions.csv?unsure=true`)).text, await answers(review)].flatMap(file => parseRecords(file));
   const names = new Map(rows.map(row => [row['element/id'], row['element/name']]));
   return rows.map(row => Object.entries(row).filter(([name]) => !/^(study.id|profile.id|session.versionId|decisionId|adopted|decidedAt)$/.test(name))
     .join().replace(/[-0-9a-f]{36}/g, id => names.get(id) ?? id)).sort();
@@ -79,11 +79,11 @@ async function backedUp(context: TestContext, studies: number) {
 
 test('studies, votes and every kind of answer are recovered once', async context => {
   const { review, ada, screening, directory, apply, complete, exportAndRestore } = await backedUp(context, 1);
-  await review.addStudies([{ title: '=Rats, "old"', abstract: 'One\nTwo', doi: '10.1000/a' }, { title: 'Mäuse', journal: 'Gait Research' }]);
+  await review.addStudies([{ title: '=Rats, "old"', abstract: 'One\nTwo', doi: '10.1000/a' }, { title: 'Mäuse', journal: 'Gait Research', retraction: 'Gait Res. 2021;4:1' }]);
   for (const [i, study] of review.studies.entries()) {
     const flat = review.body({ participants: i + 1, dose: '1.500', begun: '2020-01-02', setting: ['clinic', 'home'], remarks: '="ä",\n""b' }).answers!;
     await complete(ada, study, [...flat, ...arms('Aspirin, "low"', 'Placebo')]);
-    await body(screening.decide(ada, study, 'exclude', { reason: 'animal' }));
+    await body(i === 0 ? screening.decide(ada, study, 'include', { unsure: true }) : screening.decide(ada, study, 'exclude', { reason: 'animal' }));
   }
   const lost = await content(review);
   await exportAndRestore();
@@ -95,6 +95,8 @@ test('studies, votes and every kind of answer are recovered once', async context
   assert.match((await review.admin.get(`${review.path}/audit-log`)).text, /\/adoption.*\/external-data.*\/imports/);
   assert.match(apply(), /study 0 3 0 0\nvote 0 3 0 0\nsession 0 3 0 0/);
   assert.deepEqual(await content(review), lost);
+  const references = parseRecords((await review.admin.get(`${review.path}/exports/references.csv?allFields=true`)).text);
+  assert.equal(references.find(row => row['title'] === 'Mäuse')?.['retraction'], 'Gait Res. 2021;4:1');
   await verified(review);
 
   assert.match(apply(1, '--project', newKey()), /of another project/);
