@@ -33,7 +33,16 @@ enum evd_autosave_verdict {
     EVD_AUTOSAVE_PRECONDITION     /* the content has changed since */
 };
 
-/** In this order: holder, base, sequence, etag; other orders lose text. stored: never NULL. */
+/**
+ * Returns the first failure. Any other order loses text:
+ *
+ * 1. Holder: a tab must always learn that it lost the lease.
+ * 2. Base: a Save empties the draft but keeps the sequence, so a late retry would otherwise count as stored.
+ * 3. Sequence: a retry carries its original etag, and would otherwise conflict with itself.
+ * 4. Etag: after a lease expires, only this shows whether the new writer has seen the content.
+ *
+ * stored: never NULL.
+ */
 enum evd_autosave_verdict evd_autosave_judge(const struct evd_session_draft *stored,
                                              const struct evd_autosave *autosave, int64_t now_ms);
 
