@@ -2,6 +2,7 @@
 #include "evidenced/domain/integrity.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/records/keys.h"
 #include "verify/verify.h"
 
 #include <inttypes.h>
@@ -77,14 +78,16 @@ static void sweeps_check(struct evd_call *call, struct evd_verification *verific
 
 const struct evd_verify_part evd_verify_sweeps = {sweeps_read, sweeps_check};
 
-/* Notices. Ids are unique across collections, so any record with the subject's id is the subject. */
+/* Notices. Ids are unique across collections, so any record with the subject's id is the subject, or what is left of
+ * it. */
 
-static const evd_collection subject_collections[] = {EVD_IN_FORM,      EVD_IN_PROFILE,    EVD_IN_STAGE,
-                                                     EVD_IN_OPERATION, EVD_IN_GOLD_QUERY, EVD_IN_CHANGE_REQUEST};
+static const evd_collection subject_collections[] = {
+    EVD_IN_FORM,           EVD_IN_PROFILE,           EVD_IN_STAGE, EVD_IN_OPERATION, EVD_IN_GOLD_QUERY,
+    EVD_IN_CHANGE_REQUEST, EVD_IN_DELETED_DEFINITION};
 enum { SUBJECT_KINDS = sizeof subject_collections / sizeof *subject_collections };
 
 struct sources {
-    const void *study, *subjects[SUBJECT_KINDS];
+    const void *study, *member, *subjects[SUBJECT_KINDS];
 };
 
 static void inbox_read(struct evd_call *call, struct evd_verification *verification) {
@@ -94,6 +97,8 @@ static void inbox_read(struct evd_call *call, struct evd_verification *verificat
         const struct evd_notice_content *content = ((const struct evd_inbox_item *)page->records[i])->content;
         if (content == NULL) continue;
         EVD_WANT(call, STUDY, content->study, &found[i].study);
+        if (content->is_namesake)
+            EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, content->subject), &found[i].member);
         for (size_t at = 0; at < SUBJECT_KINDS; at++)
             evd_reader_want(call, subject_collections[at], content->subject, &found[i].subjects[at]);
     }
@@ -101,6 +106,7 @@ static void inbox_read(struct evd_call *call, struct evd_verification *verificat
 
 static bool resolves(const struct evd_notice_content *content, const struct sources *found) {
     if (content == NULL || (found->study == NULL && !evd_uuid_is_nil(content->study))) return false;
+    if (content->is_namesake) return found->member != NULL;
     for (size_t at = 0; at < SUBJECT_KINDS; at++)
         if (found->subjects[at] != NULL) return true;
     return evd_uuid_is_nil(content->subject) || content->kind.value == 0; /* a newer version's kind */

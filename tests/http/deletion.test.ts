@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { until } from './locks/cluster.js';
 import { asOperator, newKey } from './support/caller.js';
 import { archive } from './support/archive.js';
 import { Daemon } from './support/daemon.js';
@@ -51,6 +52,14 @@ test('an unused stage, profile and form are deleted, and the work beside them st
   const ids = async (list: string) => (await read(review, list)).items.map(({ id }: { id: string }) => id);
   assert.deepEqual([await ids('stages'), await ids('forms'), await ids('profiles')], [[review.stage], [review.form], []]);
   assert.equal((await body(ada.get(review.session()))).state, 'completed');
+  await verified(review);
+});
+
+test('a notice about a deleted stage is not damage', async () => {
+  const review = await Review.ready(daemon, 1), ada = await review.member('reviewer'), { stage } = await Screening.add(review, single);
+  await operate(review, `stages/${stage}/settings`, { baseVersion: 1, clear: ['profileId'] });
+  await until('the notice', async () => (await body(ada.get(`${review.path}/inbox`))).items.some((item: any) => item.subjectId === stage));
+  assert.equal(await remove(review, `stages/${stage}`), 'succeeded');
   await verified(review);
 });
 

@@ -67,6 +67,7 @@ test('joining under a member’s name warns the person and the lead', async cont
   const warned = async () => (await body(ada.ask('GET', `${project}/inbox`))).items.filter((item: any) => item.namesake).map((item: any) => item.subjectId);
   await until('both notices', async () => (await warned()).length >= 2);
   assert.deepEqual((await warned()).sort(), [investigatorId, carol.id].sort());
+  ctl(['verify', '--project', project.split('/').at(-1)!, '--control', daemon.control]); // a finding blocks writes after a restore
 });
 
 test('a change needs the old password or a recovery link, and ends the other sessions', async context => {
