@@ -196,20 +196,26 @@ static struct evd_edge_reply *asset_reply(struct evd_edge_request *request, int 
     return reply;
 }
 
+static bool is_served(const struct evd_console *console) {
+    return console != NULL && console->policy != NULL;
+}
+
 bool evd_edge_is_console(const struct evd_edge_request *request) {
     struct evd_text path = request->exchange->path;
-    return request->door == EVD_DOOR_API &&
-           (evd_text_equal(path, EVD_TEXT("/app")) || evd_text_starts_with(path, EVD_TEXT("/app/")));
+    if (request->door != EVD_DOOR_API) return false;
+    if (evd_text_equal(path, EVD_TEXT("/"))) return is_served(request->edge->options.console);
+    return evd_text_equal(path, EVD_TEXT("/app")) || evd_text_starts_with(path, EVD_TEXT("/app/"));
 }
 
 struct evd_edge_reply *evd_edge_console_page(struct evd_edge_request *request) {
-    const struct evd_console *console = request->edge->options.console;
-    if (console == NULL || console->policy == NULL)
+    struct evd_text path = request->exchange->path;
+    if (!is_served(request->edge->options.console))
         return evd_edge_refuse(request, EVD_NOT_FOUND, EVD_TEXT("The web console is turned off or not installed."));
     for (int i = 0; i < ASSET_COUNT; i++)
-        if (evd_text_equal(request->exchange->path, evd_text_from(assets[i].path))) return asset_reply(request, i);
-    if (!evd_text_equal(request->exchange->path, EVD_TEXT("/app"))) return evd_edge_problem_of(request, EVD_NOT_FOUND);
-    struct evd_edge_reply *reply = evd_edge_reply_new(request, 308);
+        if (evd_text_equal(path, evd_text_from(assets[i].path))) return asset_reply(request, i);
+    if (evd_text_starts_with(path, EVD_TEXT("/app/"))) return evd_edge_problem_of(request, EVD_NOT_FOUND);
+    /* Browsers keep a 308 for ever, and the host's root may later serve something else. */
+    struct evd_edge_reply *reply = evd_edge_reply_new(request, evd_text_equal(path, EVD_TEXT("/")) ? 307 : 308);
     evd_edge_reply_header(reply, "Location", EVD_TEXT("app/"));
     return reply;
 }

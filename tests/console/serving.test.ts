@@ -18,13 +18,14 @@ test('only the console files are served, under a strict policy', async t => {
   t.after(() => daemon.done());
   const page = await fetch(`${daemon.api}/app`), policy = page.headers.get('content-security-policy')!;
   assert.equal(page.url, `${daemon.api}/app/`);
+  assert.equal((await fetch(`${daemon.api}/`, { method: 'HEAD' })).url, page.url);
   assert.equal(await page.text(), readFileSync('web/dist/index.html', 'utf8'));
   assert.match(policy, /^default-src 'none'; script-src 'self'; style-src 'self';/);
   assert.equal(policy.split('; ').at(-1), "connect-src 'self' https://issuer.test https://a.test https://b.test");
   assert.equal((await (await fetch(`${page.url}settings.json`)).json()).clientId, 'a"b');
   assert.equal((await fetch(page.url, { headers: { 'If-None-Match': page.headers.get('etag')! } })).status, 304);
   assert.equal((await fetch(page.url, { method: 'POST' })).status, 405);
-  for (const url of [`${page.url}LICENSES`, `${daemon.admin}/app/`]) assert.equal((await fetch(url)).status, 404);
+  for (const url of [`${page.url}LICENSES`, `${daemon.admin}/app/`, `${daemon.admin}/`]) assert.equal((await fetch(url)).status, 404);
 });
 
 test('the daemon runs with the console off or not installed', async t => {

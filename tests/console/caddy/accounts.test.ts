@@ -20,7 +20,7 @@ async function install(t: TestContext) {
   t.after(() => browser.close().then(proxy.stop).then(() => daemon.done()));
   await stop(daemon);
   await daemon.restart({}, { listen: new URL(daemon.api).host, 'sign-in-url': proxy.url });
-  async function open(url = `${proxy.url}/app/`) {
+  async function open(url: string) {
     const page = await browser.newPage({ ignoreHTTPSErrors: true });
     page.on('pageerror', error => faults.push(String(error.stack)));
     await page.goto(url);
@@ -94,7 +94,7 @@ test('a reviewer continues on a second browser, and gets back in after forgettin
   await audit(phone, 'new-password');
   await click(phone, 'Change password');
   await sees(phone, 'Your password is saved');
-  await laptop.reload();
+  await laptop.goto(new URL(invitation).origin); // as he would type it
   await signIn(laptop, NEW_PASSWORD);
   assert.equal(await idOfBen(laptop), id);
   assert.deepEqual(faults, []);
