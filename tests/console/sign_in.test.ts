@@ -53,6 +53,8 @@ test('without passwords, the owner invites a colleague, who adds a device and en
   await sees(tab.getByRole('alertdialog'), 'only signed-in browser');
   await click(tab.getByRole('alertdialog'), 'Sign out');
   await sees(tab, 'Welcome');
+  await visit(ben, 'Studies');
+  await sees(ben, 'You were signed out');
   assert.deepEqual(faults, []);
 });
 

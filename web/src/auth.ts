@@ -20,6 +20,10 @@ export const consoleUrl = location.origin + location.pathname;
 export const baseUrl = new URL('..', consoleUrl).href;
 export const links = new SignIn({ baseUrl });
 
+// Tabs share the cookie, but each has its own token, which would go on working for the previous person.
+const cookieChanges = new BroadcastChannel('evidenced:cookie');
+cookieChanges.onmessage = () => links.expireToken();
+
 let settings: Settings | null = null;
 let provider: UserManager | null = null;
 let renewal: Promise<User | null> | null = null;
@@ -112,6 +116,7 @@ export function signInWithToken(token: string): void {
 
 /** Opens `route` with the cookie that a link has just set, and takes the link out of the history. */
 export async function continueWithCookie(route: string): Promise<void> {
+  cookieChanges.postMessage(null);
   sessionStorage.removeItem(TOKEN_KEY);
   await provider?.removeUser();
   history.replaceState(null, '', route);
@@ -133,6 +138,7 @@ async function endLinkSession(): Promise<void> {
     throw error;
   }
   bodyOf(await plainClient(current.token).account.endSession(current.sessionId!));
+  cookieChanges.postMessage(null);
 }
 
 export async function signOut(): Promise<void> {

@@ -62,6 +62,11 @@ export class SignIn {
     return this.#renewal ??= this.#renew().finally(() => { this.#renewal = null; });
   };
 
+  /** Makes the next request fetch a new token, for example because another tab has signed out. */
+  expireToken(): void {
+    this.#renewAt = 0;
+  }
+
   async #renew(): Promise<string> {
     const session = await this.#post<Schemas['TokenReceipt']>('/v1/sign-in/token');
     if (this.#session !== null && this.#session.investigatorId !== session.investigatorId)
