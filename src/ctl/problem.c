@@ -147,7 +147,8 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     else if (strcmp(code, "noKnownColumn") == 0 || strcmp(code, "noTitleColumn") == 0 ||
              strcmp(code, "sameFieldTwice") == 0)
         evd_ctl_add(ctl, "To map a column, add --map COLUMN=FIELD, as in --map Heading=title.");
-    else if (strcmp(reason, "permission") == 0)
+    else if (strcmp(reason, "permission") == 0 &&
+             strstr(evd_ctl_member(answer->json, "detail"), "personal token") == NULL)
         evd_ctl_add(ctl, "Use --server with the token of a member who has the required role.");
 }
 

@@ -179,6 +179,7 @@ test('the documented examples run', async context => {
   writeFileSync(file, (await newToken({ readOnly: true })).token);
   const { title } = await body(bob.ask('GET', `${review.path}/studies/${review.studies[0]}`));
   const env = { PATH: `${dirname(evidencectl)}:${process.env['PATH']}`, EVIDENCED_TOKEN_FILE: file, SERVER: daemon.api, PROJECT: review.project };
+  assert.match(ctl(['stage', 'create', 'New', '--server', daemon.api, '--token-file', file, '--project', review.project], 3), /is read-only\.\n$/);
   const examples = [...readFileSync('docs/api/personal-tokens.md', 'utf8').matchAll(/```(sh|r)\n([^`]+)```/g)];
   assert.equal(examples.length, 3);
   for (const [, language, code] of examples) {
