@@ -1,6 +1,7 @@
 import type { Client, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { bodyOf } from '../api';
+import { hasMail } from '../auth';
 import { Field, Form, textOf } from '../ui/controls';
 import { Card, Note } from '../ui/layout';
 import { throwAsSentence } from './invalid';
@@ -33,7 +34,10 @@ export function PasswordCard({ client, account, reload }: Props) {
           </p>
           <SignInNameField isNew={!account.signInName} value={account.signInName} />
           {account.needsCurrentPassword && (
-            <Field label="Current password">
+            <Field
+              label="Current password"
+              hint={`If you have forgotten it, ${hasMail() && account.address ? 'sign out and request a link by email' : 'ask the person who runs this server for a recovery link'}.`}
+            >
               <input name="current" type="password" required autocomplete="current-password" />
             </Field>
           )}
