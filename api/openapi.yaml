@@ -1982,7 +1982,7 @@ paths:
         - Sign-in
       summary: Use a sign-in link
       description: |-
-        Uses the link up and sets the session cookie. A link that is unknown, used, expired or revoked is `Refused`.
+        Uses the link up and sets the session cookie. A link that is unknown, used, expired or revoked is `Refused`. A repetition with the same `retrySecret` within an hour replaces the session that it started.
 
         The body has at most 4 KiB.
       parameters: []
@@ -48434,6 +48434,12 @@ components:
           maxLength: 80
           x-max-bytes: 80
           description: A label for the list of sessions.
+        retrySecret:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A new random (version 4) UUID that makes the request safe to repeat. Keep it as secret as a password.
       additionalProperties: false
     SignUpRequest:
       type: object

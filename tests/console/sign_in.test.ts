@@ -20,7 +20,11 @@ test('without passwords, the owner invites a colleague, who adds a device and en
   await sees(phone, 'Continue only if');
   await audit(phone, 'sign-in-link');
   await ada.goto(first);
+  await ada.route('**/v1/sign-in', route => route.fetch().then(() => ada.context().clearCookies()).then(() => route.abort()), { times: 1 });
   await click(ada, 'Sign in');
+  await sees(ada, 'did not respond');
+  await ada.reload();
+  await click(ada, 'Try again');
   await click(ada, 'New project');
   await ada.getByLabel('Title of the review').fill('Asthma');
   await ada.getByLabel('Your name').fill('Ada');

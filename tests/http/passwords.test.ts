@@ -55,6 +55,25 @@ test('a repeated sign-up gives the same account, but only to its own browser', a
   assert.equal((await body(ada.ask('GET', `${project}/members`))).items.length, 3);
 });
 
+test('a link whose response was lost works again, with the same rights, but only for its own browser', async context => {
+  const { daemon, ada } = await startTeam(context), browser = new Browser(daemon), retrySecret = randomUUID();
+  await body(ada.ask('PUT', SET, ADA));
+  const links = [[() => ada.deviceLink(), true], [() => operatorLink(daemon), false]] as const;
+  for (const [newLink, needsCurrent] of links) {
+    const secret = await newLink();
+    const use = (by: Browser, change = {}) => by.ask('POST', '/v1/sign-in', { secret, retrySecret, ...change }), lost = new Browser(daemon);
+    assert.deepEqual(await body(use(lost)), await body(use(browser)));
+    assert.equal((await lost.fetchToken()).status, 401);
+    for (const change of [{ retrySecret: randomUUID() }, { retrySecret: undefined }, { secret: `${ada.id}.${'0'.repeat(32)}` }])
+      await refused(use(new Browser(daemon), change), /has been used/);
+    await body(browser.fetchToken());
+    const { sessions, needsCurrentPassword } = await body(browser.ask('GET', '/v1/me/sign-in'));
+    assert.deepEqual([sessions.length, needsCurrentPassword ?? false], [2, needsCurrent]);
+    await body(browser.ask('DELETE', `/v1/me/sign-in/sessions/${sessions.find((session: any) => session.current).id}`));
+    await refused(use(browser), /has been used/);
+  }
+});
+
 test('joining under a member’s name warns the person and the lead', async context => {
   const { daemon, ada, project, invite, signUp } = await startTeam(context), carol = new Caller(daemon), name = 'bob  muller';
   await body(signUp(new Browser(daemon), await invite(), { name: BOB.name }));

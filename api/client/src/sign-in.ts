@@ -35,8 +35,9 @@ export class SignIn {
     return this.#post('/v1/sign-in/preview', { secret });
   }
 
-  useLink(secret: string, device?: string): Promise<Schemas['SignInReceipt']> {
-    return this.#post('/v1/sign-in', { secret, device });
+  /** With a `retrySecret`, it can be called again after a lost response. */
+  useLink(secret: string, device?: string, retrySecret?: string): Promise<Schemas['SignInReceipt']> {
+    return this.#post('/v1/sign-in', { secret, device, retrySecret });
   }
 
   usePassword(signInName: string, password: string, device?: string): Promise<Schemas['SignInReceipt']> {

@@ -83,7 +83,7 @@ operations:
   SignIn:
     tag: Sign-in
     summary: Use a sign-in link
-    description: Uses the link up and sets the session cookie. A link that is unknown, used, expired or revoked is `Refused`.
+    description: Uses the link up and sets the session cookie. A link that is unknown, used, expired or revoked is `Refused`. A repetition with the same `retrySecret` within an hour replaces the session that it started.
     request: {secret: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b.5c1f0e7a9b3d4c6e8f20a1b2c3d4e5f6, device: Firefox on Linux}
     response: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b}
   CreateToken:
@@ -180,7 +180,10 @@ types:
     names: {roles: role}
   sign_in_request:
     description: A link to use.
-    members: {secret: The last part of the link., device: A label for the list of sessions.}
+    members:
+      secret: The last part of the link.
+      device: A label for the list of sessions.
+      retrySecret: A new random (version 4) UUID that makes the request safe to repeat. Keep it as secret as a password.
   sign_up_request:
     description: The invitation to accept.
     members:

@@ -244,7 +244,7 @@ static void sign_up_read(struct evd_call *call) {
     evd_uuid earlier = acceptance->invitation->accepted_by, fresh = evd_uuid_random(evd_random_system());
     evd_account_read(&state->newcomer, call, evd_uuid_is_nil(earlier) ? fresh : earlier);
     state->retry = evd_account_retry_digest(call, request->retry_secret);
-    state->lost_session = evd_account_find_sign_up(&state->newcomer.account, state->retry, call->now_ms);
+    state->lost_session = evd_account_find_lost_session(&state->newcomer.account, state->retry, call->now_ms);
     call->caller = state->lost_session != NULL ? earlier : fresh;
     state->choice = (struct evd_password_choice){
         .account = &state->newcomer.account, .name = request->sign_in_name, .password = request->password};

@@ -1,10 +1,12 @@
 /* What a browser does without a token: it uses a link, and then exchanges its cookie for tokens. */
 #include "commands/person/account.h"
+#include "evidenced/domain/people/password.h"
 
 struct use {
     struct evd_account_state holder;
     struct evd_credential *credential; /* NULL: the secret is not valid */
     struct evd_text token;
+    evd_uuid retry;
 };
 
 static void link_read(struct evd_call *call, struct evd_text secret) {
@@ -41,17 +43,30 @@ const struct evd_command evd_command_preview_sign_in_link = {
     .derive = preview_derive,
 };
 
+/* In a repetition, the credential is the session whose cookie was lost. It needs both the link and the retry secret. */
 static void sign_in_read(struct evd_call *call) {
-    link_read(call, ((const struct evd_sign_in_request *)call->request)->secret);
+    const struct evd_sign_in_request *request = call->request;
+    link_read(call, request->secret);
+    if (evd_uuid_is_nil(request->retry_secret)) return;
+    struct use *state = call->state;
+    const struct evd_text parts[] = {request->secret, evd_uuid_part(&request->retry_secret)};
+    state->retry = evd_account_retry_digest(call, evd_uuid_derive("linkRetry", parts, 2));
+    if (state->credential == NULL)
+        state->credential = evd_account_find_lost_session(&state->holder.account, state->retry, call->now_ms);
 }
 
 static void sign_in_derive(struct evd_call *call) {
     const struct evd_sign_in_request *request = call->request;
     struct use *state = call->state;
-    state->credential->digest = evd_uuid_nil();
-    /* Any session can make a device link, so that one proves nothing more. */
-    const struct evd_session_terms terms = {
-        .device = request->device, .may_reset_password = state->credential->kind.value != EVD_CREDENTIAL_DEVICE_LINK};
+    struct evd_session_terms terms = {.device = request->device, .retry = state->retry};
+    if (state->credential->kind.value == EVD_CREDENTIAL_SESSION) {
+        terms.may_reset_password = state->credential->may_reset_password;
+        evd_account_end_session(&state->holder.account, state->credential);
+    } else {
+        /* Any session can make a device link, so that one proves nothing more. */
+        terms.may_reset_password = state->credential->kind.value != EVD_CREDENTIAL_DEVICE_LINK;
+        state->credential->digest = evd_uuid_nil();
+    }
     evd_account_start_session(&state->holder.account, call, terms);
 }
 

@@ -48,7 +48,8 @@ void evd_account_keep_only_session(struct evd_account *account, evd_uuid session
     evd_account_remember_browser(account, session, arena);
 }
 
-struct evd_credential *evd_account_find_sign_up(const struct evd_account *account, evd_uuid retry, int64_t now_ms) {
+struct evd_credential *evd_account_find_lost_session(const struct evd_account *account, evd_uuid retry,
+                                                     int64_t now_ms) {
     for (size_t i = 0; i < account->credentials.count && !evd_uuid_is_nil(retry); i++) {
         struct evd_credential *session = &account->credentials.items[i];
         if (evd_uuid_equal(session->retry, retry) && now_ms - session->created_at < HOUR_MS) return session;

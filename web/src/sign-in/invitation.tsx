@@ -4,8 +4,9 @@ import { links } from '../auth';
 import { Button } from '../ui/controls';
 import { useLoad } from '../ui/hooks';
 import { Card, ErrorNote, Loaded, Note } from '../ui/layout';
+import { isUnanswered } from './retry';
 import { SignInCard } from './sign-in-card';
-import { isSignUpUnanswered, SignUpForm } from './sign-up-form';
+import { SignUpForm } from './sign-up-form';
 
 const UNUSABLE: Partial<Record<Schemas['InvitationState'], string>> = {
   accepted: 'This invitation has already been used. If that was you, sign in to continue your work.',
@@ -17,7 +18,7 @@ const UNUSABLE: Partial<Record<Schemas['InvitationState'], string>> = {
 export function Invitation({ project, secret }: { project: string; secret: string }) {
   const preview = useLoad(() => links.previewInvitation(project, secret), [project, secret]),
     [hasAccount, setHasAccount] = useState(false);
-  const unusable = preview.value && !isSignUpUnanswered(secret) && UNUSABLE[preview.value.state];
+  const unusable = preview.value && !isUnanswered(secret) && UNUSABLE[preview.value.state];
   if (preview.error || unusable)
     return (
       <>

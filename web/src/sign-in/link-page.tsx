@@ -3,6 +3,7 @@ import { Button } from '../ui/controls';
 import { useLoad } from '../ui/hooks';
 import { Card, ErrorNote, Loaded, Note } from '../ui/layout';
 import { deviceLabel } from './device';
+import { isUnanswered, sendRepeatably } from './retry';
 import { Welcome } from './welcome';
 
 type Props = { secret: string; signedInAs: { id: string; name: string | null } | undefined };
@@ -10,11 +11,22 @@ type Props = { secret: string; signedInAs: { id: string; name: string | null } |
 /** Only the button uses the link up, because mail scanners open links too. */
 export function LinkPage({ secret, signedInAs }: Props) {
   const account = useLoad(() => links.preview(secret), [secret]);
-  const confirm = () => links.useLink(secret, deviceLabel()).then(() => continueWithCookie('#/'));
+  async function confirm() {
+    await sendRepeatably(secret, (retrySecret) => links.useLink(secret, deviceLabel(), retrySecret));
+    await continueWithCookie('#/');
+  }
   return (
     <Welcome title="Sign in on this device" lead="Screen, extract and reconcile a systematic review together.">
       <Card>
-        {account.error ? (
+        {account.error && isUnanswered(secret) ? (
+          <>
+            <p>The connection was lost while you were signing in.</p>
+            <Button kind="primary" onClick={confirm}>
+              Try again
+            </Button>
+            <a href="#/">Sign in another way</a>
+          </>
+        ) : account.error ? (
           <ErrorNote error={account.error}>
             <a href="#/">Continue</a>
           </ErrorNote>

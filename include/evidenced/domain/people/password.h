@@ -20,8 +20,8 @@ bool evd_password_change_needs_current(const struct evd_account *account, const 
 /** Ends every other session and every link, and forgets the other browsers. Pointers to credentials become invalid. */
 void evd_account_keep_only_session(struct evd_account *account, evd_uuid session, struct evd_arena *arena);
 
-/** The session that a sign-up with this retry digest started within the last hour, or NULL. */
-struct evd_credential *evd_account_find_sign_up(const struct evd_account *account, evd_uuid retry, int64_t now_ms);
+/** The session that a sign-up or link with this retry digest started within the last hour, or NULL. */
+struct evd_credential *evd_account_find_lost_session(const struct evd_account *account, evd_uuid retry, int64_t now_ms);
 
 /** Remembers the digest of a browser's cookie, among the latest 20. */
 void evd_account_remember_browser(struct evd_account *account, evd_uuid digest, struct evd_arena *arena);
