@@ -166,7 +166,10 @@ static void compare_sources(struct pair *pair) {
     note(pair, VOLUME, a->volume && b->volume, a->volume == b->volume);
     note(pair, JOURNAL, a->journal.size_bytes && b->journal.size_bytes,
          journals_agree(a->journal, b->journal, pair->agree & VOLUME));
-    note(pair, ISSUE, a->issue && b->issue, a->issue == b->issue);
+    if (a->supplement && b->supplement && a->supplement != b->supplement)
+        pair->differ |= ISSUE;
+    else
+        note(pair, ISSUE, a->issue && b->issue, a->issue == b->issue);
     note(pair, PAGES, a->first_page && b->first_page, pages_agree(a, b));
     /* A volume that is the year says nothing more. */
     note(pair, SOURCE, true,

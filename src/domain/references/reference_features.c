@@ -281,13 +281,15 @@ bool evd_study_is_in_supplement(const struct evd_study *study) {
 }
 
 struct evd_reference_features evd_reference_features_of(const struct evd_study *study, struct evd_arena *arena) {
-    struct evd_reference_features features = {.journal = journal_words(study->journal, arena),
-                                              .doi = evd_key_hash(0, evd_doi_repaired(study->doi, arena)),
-                                              .pmid = evd_key_hash(0, study->pmid),
-                                              .year = (int32_t)study->year,
-                                              .volume = is_date(study->volume) ? 0 : first_number(study->volume),
-                                              .issue = issue_of(study->issue),
-                                              .is_supplement = evd_study_is_in_supplement(study)};
+    struct evd_reference_features features = {
+        .journal = journal_words(study->journal, arena),
+        .doi = evd_key_hash(0, evd_doi_repaired(study->doi, arena)),
+        .pmid = evd_key_hash(0, study->pmid),
+        .year = (int32_t)study->year,
+        .volume = is_date(study->volume) ? 0 : first_number(study->volume),
+        .issue = issue_of(study->issue),
+        .supplement = first_number(after(study->issue, find_any(study->issue, WORDS("sup")))),
+        .is_supplement = evd_study_is_in_supplement(study)};
     if (evd_is_registry_number(study->custom_id)) features.registry_number = evd_key_hash(0, study->custom_id);
     read_title(&features, study->title, arena);
     features.authors = evd_author_list_key(study->authors, arena);

@@ -23,6 +23,7 @@ struct evd_reference_features {
     uint64_t doi, pmid, registry_number;
     uint64_t part; /* hash of the number after "Part" */
     int32_t year, volume, issue, first_page, last_page;
+    int32_t supplement; /* 2 for the issue "Suppl 2" */
     unsigned notices;   /* bit set: the title marks an erratum, retraction, reply or comment */
     bool is_supplement; /* it appeared in a supplement or at a conference */
     bool is_heading;    /* the title is one that recurs in a journal, such as "Editorial" */

@@ -53,7 +53,9 @@ static const struct {
     {EVD_DUPLICATE_PROBABLE, PAPER, TITLE "|Okafor N|2014|J Gait Res"},
     {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|Zeitschrift für Ganganalyse|12||211"},
     {EVD_DUPLICATE_CERTAIN, PAPER "|10.1/a(1)", TITLE BY "|||||10.1/a%281%29/full"},
+    {EVD_DUPLICATE_CERTAIN, TITLE BY "|Gait|12|Suppl 1", TITLE BY "|Gait|12|3 SUPPL. 1"},
     /* Siblings. */
+    {EVD_DUPLICATE_PROBABLE, TITLE BY "|Gait|12|Suppl 1", TITLE BY "|Gait|12|Supplement_2"},
     {EVD_DUPLICATE_PROBABLE, PAPER, TITLE BY "|Age and Mobility|12"},
     {EVD_DUPLICATE_PROBABLE, PAPER, TITLE " [study protocol]" BY SOURCE},
     {EVD_DUPLICATE_PROBABLE, TITLE " [protocol]" BY SOURCE, TITLE " [results] [German]" BY SOURCE},
