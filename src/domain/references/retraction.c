@@ -36,6 +36,15 @@ static bool has_retraction_keyword(struct evd_text keywords) {
     return false;
 }
 
+/* Publishers put the word before or after the title, with any punctuation. In a title in capitals it is just a word. */
+static bool has_capital_mark(struct evd_text title) {
+    const char mark[] = "RETRACTED";
+    if (title.size_bytes == 0 || memmem(title.bytes, title.size_bytes, mark, strlen(mark)) == NULL) return false;
+    for (size_t at = 0; at < title.size_bytes; at++)
+        if (title.bytes[at] >= 'a' && title.bytes[at] <= 'z') return true;
+    return false;
+}
+
 bool evd_reference_is_retracted(const struct evd_study_row *reference) {
     static const char *const prefixes[] = {
         "retracted:",   "retracted :",          "retracted article:",  "retracted chapter:",      "withdrawn:",
@@ -46,7 +55,7 @@ bool evd_reference_is_retracted(const struct evd_study_row *reference) {
         "(retraction of vol", NULL};
     return evd_text_trim(reference->retraction).size_bytes > 0 ||
            starts_with_any(evd_text_trim(reference->title), prefixes) || contains_any(reference->title, notes) ||
-           has_retraction_keyword(reference->keywords);
+           has_capital_mark(reference->title) || has_retraction_keyword(reference->keywords);
 }
 
 bool evd_study_is_retracted(const struct evd_study *study) {
