@@ -122,6 +122,10 @@ static bool is_supplement_marker(struct evd_text word) {
                                           "mmc",  "esm",   "moesm",      "appendices",    "eappendix"};
     while (word.size_bytes > 0 && isdigit((uint8_t)word.bytes[word.size_bytes - 1]))
         word.size_bytes--;
+    size_t start = word.size_bytes; /* the marker may follow an article's number, as in `joi190001supp1` */
+    while (start > 0 && !isdigit((uint8_t)word.bytes[start - 1]))
+        start--;
+    word = slice(word, start, word.size_bytes);
     for (size_t i = 0; i < sizeof markers / sizeof *markers; i++)
         if (evd_text_equal_ignoring_case(word, evd_text_from(markers[i]))) return true;
     return false;
@@ -154,7 +158,8 @@ static bool has_word(struct evd_text text, struct evd_text wanted) {
 }
 
 bool evd_file_name_marks_supplement(struct evd_text name, struct evd_text title) {
-    const struct evd_text others = EVD_TEXT("supporting additional protocol annex checklist sup s001 s002 s003");
+    const struct evd_text others =
+        EVD_TEXT("supporting additional protocol annex checklist disclosures sharing sup s001 s002 s003");
     for (struct evd_text word; (word = take_word(&name)).size_bytes > 0;)
         if ((is_supplement_marker(word) || has_word(others, word)) && !contains(title, word)) return true;
     return false;

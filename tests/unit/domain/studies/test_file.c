@@ -99,6 +99,7 @@ START_TEST(a_file_matches_by_its_strongest_evidence_and_never_by_a_guess) {
         {.path = "2019 Doe.pdf", .studies = ""},
         {.path = "2019.pdf", .studies = "1"},
         {.path = "s-7_supplementary_table_2.pdf", .studies = "2", .is_supplement = true},
+        {.path = "s-7 joi190001supp1_prod.pdf", .studies = "2", .is_supplement = true},
         {.path = "s-7.xlsx", .studies = "2", .is_supplement = true},
         {.path = "s-7 Vitamin D supplementation.pdf", .studies = "2"},
         {.path = "x.pdf", .doi = "https://doi.org/10.1000/XYZ.", .title = "Microsoft Word - draft 3", .studies = "5"},
@@ -129,5 +130,15 @@ START_TEST(a_file_matches_by_its_strongest_evidence_and_never_by_a_guess) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: files", a_range_selects_bytes_and_an_invalid_one_the_whole_file,
-              the_first_bytes_tell_a_pdf_from_a_web_page, a_file_matches_by_its_strongest_evidence_and_never_by_a_guess)
+START_TEST(the_names_that_publishers_give_tell_a_supplement_from_the_paper) {
+    ck_assert(evd_file_name_marks_supplement(EVD_TEXT("joi190001supp1_prod.pdf"), EVD_TEXT("Naps")));
+    ck_assert(evd_file_name_marks_supplement(EVD_TEXT("nejmoa1_disclosures.pdf"), EVD_TEXT("Naps")));
+    ck_assert(evd_file_name_marks_supplement(EVD_TEXT("nejmoa1_data-sharing.pdf"), EVD_TEXT("Naps")));
+    ck_assert(!evd_file_name_marks_supplement(EVD_TEXT("Needle sharing.pdf"), EVD_TEXT("Needle sharing")));
+    ck_assert(!evd_file_name_marks_supplement(EVD_TEXT("jama_lund_2019_oi_190001.pdf"), EVD_TEXT("Naps")));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: files", the_names_that_publishers_give_tell_a_supplement_from_the_paper,
+              a_range_selects_bytes_and_an_invalid_one_the_whole_file, the_first_bytes_tell_a_pdf_from_a_web_page,
+              a_file_matches_by_its_strongest_evidence_and_never_by_a_guess)
