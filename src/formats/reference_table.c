@@ -70,7 +70,8 @@ static bool assign_field(struct evd_references *references, enum evd_reference_f
             best = column;
     if (best == NULL) return false;
     for (struct evd_column *column = columns; column < end; column++) {
-        if (column->ranks[field] == best->ranks[field]) {
+        /* Covidence's own columns come first. Its extraction template repeats them for the reviewers to fill in. */
+        if (column->ranks[field] == best->ranks[field] && (column == best || references->builder.key == NULL)) {
             column->read_as = evd_type_study_row.fields[field].key;
             if (column != best && best->ranks[field] == EVD_RANK_BEST && field < EVD_REFERENCE_VOLUME)
                 refuse_pair(references, best, column);

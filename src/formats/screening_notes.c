@@ -46,6 +46,25 @@ struct evd_text evd_screening_notes_covidence_reason(struct evd_text text) {
     return skip_past_last(&text, "Exclusion reason:") ? strip(until(text, ";\r\n")) : (struct evd_text){0};
 }
 
+/* Position of the first `)(Select):`, which follows a note's author and time; or the size. */
+static size_t find_covidence_mark(struct evd_text text) {
+    size_t at = find(text, ")(");
+    for (; at < text.size_bytes; at += 2 + find(tail(text, at + 2), ")(")) {
+        struct evd_text stage = tail(text, at + 2);
+        if (span_letters(stage) > 0 && begins(tail(stage, span_letters(stage)), "):")) break;
+    }
+    return at;
+}
+
+struct evd_text evd_screening_notes_covidence_note(struct evd_text text) {
+    size_t start = find_covidence_mark(text);
+    if (start >= text.size_bytes) return (struct evd_text){0};
+    while (start > 0 && !is_among(text.bytes[start - 1], ";\r\n"))
+        start--;
+    text = strip(tail(text, start));
+    return ends(text, ";") ? head(text, text.size_bytes - 1) : text;
+}
+
 /* The UTF-16 unit of a leading `\u00e9`, or 0. */
 static int32_t take_unit(struct evd_text *text) {
     enum { ESCAPE_BYTES = 6 };
@@ -113,7 +132,9 @@ static bool parse_rayyan_notes(struct evd_text text, struct evd_arena *arena, st
 static struct evd_text asreview_value(struct evd_text text, const char *marker, struct evd_arena *arena) {
     struct evd_text value;
     struct evd_buffer out;
-    if (!skip_past_last(&text, marker) || !take_quoted(&text, &value)) return (struct evd_text){0};
+    if (!skip_past_last(&text, marker)) return (struct evd_text){0};
+    struct evd_text line = strip(until(text, "\r\n"));
+    if (!begins(line, "\"") || !take_quoted(&text, &value)) return line; /* a number, or the quotes were lost */
     evd_buffer_init(&out, arena, 0);
     add_line(&out, value);
     return evd_buffer_text(&out);

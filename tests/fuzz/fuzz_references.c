@@ -100,6 +100,7 @@ static void take_row(struct reading *reading, const struct evd_reference_options
     EXPECT(number.size_bytes > 0 && evd_text_is_utf8(evd_date_read(row->study.title, &scratch)));
     evd_arena_done(&scratch);
     EXPECT(evd_text_is_utf8(evd_screening_notes_covidence_reason(row->notes)));
+    EXPECT(evd_text_is_utf8(evd_screening_notes_covidence_note(row->notes)));
     for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
         EXPECT(evd_text_is_utf8(evd_study_row_text(&row->study, i)));
     texts_of(&row->study, texts);

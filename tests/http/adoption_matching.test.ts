@@ -42,6 +42,31 @@ test('the rows of arms and reviewers meet in one study, which PRISMA counts once
   await verified(review);
 });
 
+test('rows under one Covidence number meet in a study of the project, whatever title the reviewers typed', async () => {
+  const { review, load, importMissing, rowsOf } = await setUp();
+  await review.addStudies([{ title: 'Diet in gout', authors: 'Smith, J', year: 2017 }, { title: 'Rest in gout', authors: 'Smith, J', year: 2017 }]);
+  const file = ['Covidence #,Study ID,Title,Reviewer Name,Study ID,Title,dose', '1,Smith 2017a,Diet in gout,Ada,7,Diet,1', '1,Smith 2017a,,Bén,,,2',
+    '2,Smith 2017b,Rest in gout,Ada,8,Rest,3', '2,Smith 2017b,The bed trial,Bén,,,4'];
+  assert.equal(await importMissing(file), 0);
+  const rows = await rowsOf((await load(file)).id);
+  assert.deepEqual(rows.map(row => [review.studies.indexOf(row.studyId!), row.changes!.filter(change => change.reviewerId).map(change => change.new).sort()]).sort(),
+    [[1, ['1', '2']], [2, ['3', '4']]]);
+});
+
+test('rows that add no study are no search results in PRISMA, however often the file is sent', async () => {
+  const { review, external } = await setUp();
+  await review.addStudies([{ title: 'Editorial', authors: 'Lund, A', year: 2018 }, { title: 'Editorial', authors: 'Moe, B', year: 2019 }]);
+  const file = ['Title,Author,Year,dose', 'Editorial,,,1', ',Lund,2018,2', ',Diaz,2001,3', 'Naps,,,4,5', 'Shifts,,,6'].join('\n');
+  const send = async (dryRun: boolean) => {
+    const { counts } = await body(review.admin.finish(external.loadPath('importMissing=true', 'skipRefused=true', `dryRun=${dryRun}`), fileOf(file)));
+    return [counts.added, counts.refused];
+  };
+  assert.deepEqual([await send(true), await send(false), await send(false)], [[1, 3], [1, 0], [0, 0]]);
+  const { flow } = await body(review.admin.get(`${review.path}/prisma`));
+  assert.equal(flow.counts.find(({ key }: { key: string }) => key === 'database_results').n, 4);
+  await verified(review);
+});
+
 test('a row finds its study by title, author and year, and a doubtful one lists its candidates', async () => {
   const { review, load, importMissing, rowsOf } = await setUp();
   await review.addStudies([{ title: 'Walking after hip surgery: a trial', authors: 'Lund, Ada; Moe, Ben', year: 2020, doi: '10.1/w' },
@@ -90,6 +115,8 @@ const ris = (...notes: string[]) => ['TY  - JOUR', 'TI  - Study 0', ...notes.map
 for (const [name, file, expected] of [
   ['Rayyan', ris(String.raw`RAYYAN-INCLUSION: {"Bén"=>"Maybe"} | USER-NOTES: {"Ada"=>["No vote"], "Bén"=>["A \"pilot\" | small", "Ask"]}`), ['include', true, undefined, 'A "pilot" | small\nAsk', 1]],
   ["ASReview's RIS", ris('ASReview_relevant', String.raw`asreview_note: "n \u2265 5 \ud83d\ude00"`, String.raw`asreview_user_name: "B\u00e9n"`), ['include', undefined, undefined, 'n ≥ 5 😀', undefined]],
+  ["ASReview's RIS without quotes", ris('ASReview_relevant', 'asreview_note: 12', 'asreview_user_name: Bén'), ['include', undefined, undefined, '12', undefined]],
+  ["Covidence's list", ['Title,Reviewer,Notes', 'Study 0,Bén,Cited By (1)(2): 3; Exclusion reason: Animal study; Bén (2026-01-05 10:00:00)(Select): rats; mice; '], ['exclude', undefined, 'animal', 'Bén (2026-01-05 10:00:00)(Select): rats; mice', undefined]],
   ["ASReview's table", ['title,reviewer,asreview_label,asreview_note,asreview_user_email,asreview_user_name', 'Study 0,Ada,0,Rats,b@example.org,Bén'], ['exclude', undefined, undefined, 'Rats', undefined]],
   ['three copies of a record', ['Title,Reviewer,Decision,Reason,asreview_note', 'Study 0,Bén,no,,Rats', 'Study 0,Bén,no,Animal study,Mice', 'Study 0,Bén,no,,'], ['exclude', undefined, 'animal', 'Rats\nMice', undefined]],
 ] as const) test(`a vote from ${name} keeps its author, doubt, reason and notes`, async () => {

@@ -22,4 +22,8 @@ bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, st
 /** The reason in Covidence's `Exclusion reason: Wrong population;`. Borrows. No bytes if there is no such note. */
 struct evd_text evd_screening_notes_covidence_reason(struct evd_text text);
 
+/** The text from Covidence's first team note, `Ada (2026-01-05 10:00:00)(Select): …`, to the end. Borrows. May be
+ * empty. */
+struct evd_text evd_screening_notes_covidence_note(struct evd_text text);
+
 #endif

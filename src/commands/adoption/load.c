@@ -112,7 +112,8 @@ static void parse_list_entry(const struct parser *parser) {
         reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
             EVD_TEXT("The whole file is to be included, but this record has an exclusion reason. If that is right, map "
                      "the notes to ignore.");
-    load->has_noted_votes |= reason.bytes != NULL;
+    vote.note = evd_screening_notes_covidence_note(cell_at(parser, at));
+    load->has_noted_votes |= reason.bytes != NULL || vote.note.size_bytes > 0;
     parse_decision(parser, at, vote, reason);
 }
 
@@ -235,7 +236,7 @@ static void find_study(const struct parser *parser) {
         return;
     }
     struct evd_study study = evd_load_row_study(parser->load, record->study, parser->source->cells, parser->arena);
-    struct evd_found found = evd_finder_find(&parser->load->studies.finder, &study, parser->arena);
+    struct evd_found found = evd_load_find_study(parser->load, &study, parser->arena);
     struct evd_image image = evd_bson_encode(&evd_type_study_row, &record->study, parser->arena);
     /* Counted whatever is found, so that a resumed upload cuts the same chunks. */
     parser->load->file.staged_bytes += image.size_bytes;

@@ -5,6 +5,7 @@
  */
 #include "commands/adoption/source.h"
 #include "commands/import/staging.h"
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/operation_view.h"
 
@@ -34,31 +35,57 @@ static bool has_study_id(const struct evd_load *load, const struct evd_table_cel
     return cells != NULL && at < load->columns.count && !evd_text_is_blank(cells[at].text);
 }
 
+static void skip_row(struct evd_load *load, struct evd_import_row *row, struct evd_text message) {
+    *row = (struct evd_import_row){
+        .place = row->place, .title = row->title, .result = evd_name_of(EVD_ROW_EMPTY), .message = message};
+    load->references.row_count--;
+}
+
+static void refuse_row(struct evd_import_row *row, enum evd_error_code code, struct evd_text message) {
+    *row = (struct evd_import_row){.place = row->place,
+                                   .title = row->title,
+                                   .result = evd_name_of(EVD_ROW_REFUSED),
+                                   .code = evd_text_from(evd_error_code_name(code)),
+                                   .message = message};
+}
+
+static void add_row(struct evd_call *call, struct evd_load *load, struct evd_import_row *row, struct evd_study *study) {
+    study->base.id = evd_made_id("missingRow", call->ids.project, call->made, (uint64_t)row->place);
+    evd_finder_add_row(&load->studies.finder, study, evd_call_arena(call));
+    if (row->labels.count > 0) return; /* from our own export */
+    (void)evd_finder_read_name(study, evd_call_arena(call));
+    row->given->authors = study->authors;
+    row->given->year = study->year;
+    row->labels.items = study->labels.items;
+    row->labels.count = study->labels.count;
+}
+
 static void filter_row(struct evd_call *call, struct evd_load *load, struct evd_import_row *row) {
     const struct evd_table_cell *cells = cells_of(load, row->place);
     struct evd_study study = evd_load_row_study(load, *row->given, cells, &call->parts.arenas[EVD_LOAD_FINDER_ARENA]);
     struct evd_found found = {.is_certain = true, .count = 1};
-    if (!has_study_id(load, cells)) found = evd_finder_find(&load->studies.finder, &study, evd_call_arena(call));
-    if (found.count == 0) {
-        study.base.id = evd_made_id("missingRow", call->ids.project, call->made, (uint64_t)row->place);
-        evd_finder_add_row(&load->studies.finder, &study, evd_call_arena(call));
-        if (row->labels.count > 0) return; /* from our own export */
-        (void)evd_finder_read_name(&study, evd_call_arena(call));
-        row->given->authors = study.authors;
-        row->given->year = study.year;
-        row->labels.items = study.labels.items;
-        row->labels.count = study.labels.count;
-        return;
-    }
-    *row = (struct evd_import_row){.place = row->place, .title = row->title};
-    if (found.is_certain) {
-        row->result = evd_name_of(EVD_ROW_EMPTY);
-        row->message = EVD_TEXT("Its study is in the project or in an earlier row.");
-        load->references.row_count--;
-    } else {
-        row->result = evd_name_of(EVD_ROW_REFUSED);
-        row->code = evd_text_from(evd_error_code_name(EVD_ERROR_AMBIGUOUS_MATCH));
-        row->message = EVD_TEXT("Its study may be in the project already, so it is not added.");
+    if (!has_study_id(load, cells)) found = evd_load_find_study(load, &study, evd_call_arena(call));
+    if (found.is_certain)
+        skip_row(load, row, EVD_TEXT("Its study is in the project or in an earlier row."));
+    else if (found.count > 0)
+        refuse_row(row, EVD_ERROR_AMBIGUOUS_MATCH,
+                   EVD_TEXT("Its study may be in the project already, so it is not added."));
+    else if (!(evd_study_row_fields(row->given) & (EVD_FIELDS_TITLE | EVD_FIELDS_IDENTIFIERS)))
+        refuse_row(row, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER,
+                   EVD_TEXT("It has no title or identifier, so it is not added."));
+    else
+        add_row(call, load, row, &study);
+}
+
+/* PRISMA counts the rows that skipRefused leaves out. These are no search results: they return with the corrected file.
+ */
+static void filter_batch(struct evd_call *call, struct evd_load *load) {
+    const struct evd_import_batch *batch = &load->references.batch;
+    for (size_t i = 0; i < batch->rows.count; i++) {
+        struct evd_import_row *row = &batch->rows.items[i];
+        if (row->given != NULL) filter_row(call, load, row);
+        if (row->result.value == EVD_ROW_REFUSED && call->options.skip_refused && !call->options.dry_run)
+            skip_row(load, row, row->message);
     }
 }
 
@@ -67,14 +94,14 @@ struct evd_outcome evd_load_missing_refuse(struct evd_call *call) {
     struct evd_import_file *file = &load->references;
     struct evd_staging *staging = call->state;
     if (file->refusal.code != EVD_OK) return file->refusal;
+    file->reads_unnamed = true; /* its author and year, or another tool's id, may find its study */
     if (file->reader == NULL) open_table(call, load);
     if (!file->is_valid || load->file.next_read == call->parts.committed) { /* a retried part keeps its batch */
         if (file->is_valid)
             evd_import_file_advance(call, file);
         else
             evd_import_file_validate(call, file);
-        for (size_t i = 0; i < file->batch.rows.count; i++)
-            if (file->batch.rows.items[i].given != NULL) filter_row(call, load, &file->batch.rows.items[i]);
+        filter_batch(call, load);
     }
     load->file.next_read = UINT64_MAX;
     evd_call_evict_body(call);

@@ -56,6 +56,9 @@ void evd_load_studies_read(struct evd_call *call, struct evd_load_studies *studi
 struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_study_row fields,
                                     const struct evd_table_cell *cells, struct evd_arena *arena);
 
+/** Find a row's study. In a table with a reviewer column, later rows with its Covidence number find the same one. */
+struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, struct evd_arena *scratch);
+
 /* missing.c: the hooks for importing the studies that the project lacks. */
 struct evd_outcome evd_load_missing_refuse(struct evd_call *call);
 void evd_load_missing_derive(struct evd_call *call);

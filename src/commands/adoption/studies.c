@@ -60,3 +60,11 @@ struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_stud
     }
     return study;
 }
+
+struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, struct evd_arena *scratch) {
+    struct evd_found found = evd_finder_find(&load->studies.finder, row, scratch);
+    if (found.is_certain &&
+        evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil()) < load->columns.count)
+        evd_finder_add_match(&load->studies.finder, row, found.studies[0], scratch);
+    return found;
+}

@@ -104,6 +104,9 @@ static void read_row(struct evd_call *call, struct evd_import_file *file) {
     enum evd_references_next next = evd_references_next(file->reader, &file->row, &refusal);
     file->has_row = next == EVD_REFERENCES_ROW;
     if (next == EVD_REFERENCES_REFUSED) refuse_file(call, file, &refusal);
+    if (file->has_row && file->reads_unnamed && file->row.result == EVD_REFERENCE_REFUSED &&
+        file->row.refusal.code == EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER)
+        file->row.result = EVD_REFERENCE_READ;
 }
 
 static void open_file(struct evd_call *call, struct evd_import_file *file) {

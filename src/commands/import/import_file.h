@@ -22,6 +22,7 @@ struct evd_import_file {
     struct evd_reference_row row; /* read ahead */
     bool has_row, is_valid;
     bool has_small_batches; /* set by the caller, until the file is valid */
+    bool reads_unnamed;     /* set by the caller: a record without a title or identifier is not refused */
     struct evd_outcome refusal;
     struct evd_errors row_errors;
     int64_t row_count;

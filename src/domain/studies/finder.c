@@ -160,15 +160,21 @@ static void add_key(struct evd_finder *finder, enum value kind, uint64_t hash, c
     evd_uuid_map_put(&finder->by_key, key_of(kind, hash), evd_arena_copy(finder->by_key.arena, &link, sizeof link));
 }
 
-static struct entry *add_entry(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch) {
+static struct entry *new_entry(const struct evd_finder *finder, const struct evd_study *study,
+                               struct evd_arena *scratch) {
     struct entry *entry = EVD_NEW(finder->by_id.arena, struct entry);
     struct evd_identity_holder *holder = &entry->holder;
     struct evd_text *texts[] = {&holder->title_key,  &holder->former_title_key, &holder->title_signs,
                                 &holder->author_key, &entry->first_author,      NULL};
-    assert(!evd_uuid_is_nil(study->base.id));
     *entry = entry_of(study, scratch);
     for (size_t i = 0; texts[i] != NULL; i++)
         *texts[i] = texts[i]->size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(finder->by_id.arena, *texts[i]);
+    return entry;
+}
+
+static struct entry *add_entry(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch) {
+    struct entry *entry = new_entry(finder, study, scratch);
+    assert(!evd_uuid_is_nil(study->base.id));
     evd_uuid_map_put(&finder->by_id, study->base.id, entry);
     for (enum value kind = DOI; kind <= NAME; kind++)
         add_key(finder, kind, entry->values[kind], entry);
@@ -177,6 +183,16 @@ static struct entry *add_entry(struct evd_finder *finder, const struct evd_study
 
 void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, struct evd_arena *scratch) {
     add_entry(finder, row, scratch)->is_row = true;
+}
+
+void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, evd_uuid study,
+                          struct evd_arena *scratch) {
+    uint64_t number = id_hash(label_of(row, EVD_LABEL_COVIDENCE));
+    if (number == 0 || evd_uuid_map_get(&finder->by_key, key_of(EXTERNAL_ID, number)) != NULL) return;
+    struct entry *entry = new_entry(finder, row, scratch);
+    entry->holder.study = study;
+    entry->is_row = true;
+    add_key(finder, EXTERNAL_ID, number, entry);
 }
 
 void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struct evd_text id) {

@@ -39,6 +39,10 @@ void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struc
 /** Add a row that is about to be imported, under a unique id. It is found only by rows that differ in no field. */
 void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, struct evd_arena *scratch);
 
+/** Let later rows with this row's Covidence number find the study that it found. Copies. */
+void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, evd_uuid study,
+                          struct evd_arena *scratch);
+
 /** Takes a missing author and year from the study's name, such as "Lund 2020b". True if a letter follows the year. */
 bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch);
 
