@@ -11,7 +11,12 @@
 #define LETTERS LOWER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DIGITS  "0123456789"
 
-enum { CULPRIT_BYTES = 40 };
+#define SUBHEADINGS                                                                                                    \
+    "aa|ab|ad|ae|ag|ah|ai|an|bi|bl|bs|cf|ch|ci|cl|cn|co|cy|de|df|dg|dh|di|dt|ec|ed|eh|em|en|ep|es|et|gd|ge|hi|im|in|"  \
+    "ip|ir|lj|me|mi|mj|mo|mt|nu|og|pa|pc|pd|ph|pk|po|pp|ps|px|py|re|rh|rt|sc|sd|sn|st|su|td|th|tm|to|tr|tu|ul|ur|ve|"  \
+    "vi"
+
+enum { CULPRIT_BYTES = 40, CJK_LEAD_BYTE = 0xE3 };
 
 void evd_search_fail(struct evd_search_source *source, struct evd_text culprit, const char *message) {
     if (source->error.position > 0) return;
@@ -30,7 +35,9 @@ static int32_t plain_point(int32_t point) {
     if (point >= 0xFF01 && point <= 0xFF5E) return point - 0xFF01 + '!';
     if ((point >= 0x201C && point <= 0x201F) || point == 0xAB || point == 0xBB || point == 0x300C || point == 0x300D)
         return '"';
-    if (point == 0x2018 || point == 0x2019) return '\'';
+    if (point == 0x2033 || point == 0x300E || point == 0x300F || (point >= 0x301D && point <= 0x301F)) return '"';
+    if ((point >= 0x2018 && point <= 0x201B) || point == 0x2032 || point == '`') return '\'';
+    if (point == 0x3001) return ',';
     if (point == 0x2217 || point == 0x204E) return '*';
     if (category == UTF8PROC_CATEGORY_PD || point == 0x2212) return '-';
     if (point == 0x200B || point == 0xFEFF) return ' ';
@@ -92,23 +99,37 @@ static bool ends_word(char c) {
     return c == '\0' || strchr(" ()[]\"", c) != NULL;
 }
 
+static bool is_ovid_code(const char *at) {
+    struct evd_text code = {at, strspn(at, LETTERS)};
+    return code.size_bytes == 2 && (fields_named(code, OVID) != 0 || is_among(code, "pt|sh|fs|hw"));
+}
+
+/* Typesetting puts spaces into a suffix: `. ti, ab.` Their size after this dot, colon or comma, or 0 in prose. */
+static size_t gap_bytes(const char *at) {
+    size_t size = strspn(at + 1, " ");
+    const char *code = at + 1 + size;
+    return strspn(code, LOWER) == 2 && is_ovid_code(code) && (*at == ',' || code[2] == '.' || code[2] == ',') ? size
+                                                                                                              : 0;
+}
+
 /* The size of Ovid's `.ti,ab.` or Embase's `:ti,ab` here, or 0. Without its last dot, `.uk` is part of a word. */
 static size_t suffix_bytes(const char *at) {
     size_t size = 0;
     if (*at != '.' && *at != ':') return 0;
     do {
+        size += gap_bytes(at + size);
         if (strspn(at + size + 1, LETTERS) != 2) return 0;
         size += 3;
     } while (at[size] == ',');
     if (at[size] == '.') return ends_word(at[size + 1]) ? size + 1 : 0;
-    struct evd_text first = {at + 1, 2};
-    bool is_tag = *at == ':' || size > 3 || fields_named(first, OVID) != 0 || is_among(first, "pt|sh|fs|hw");
+    bool is_tag = *at == ':' || size > 3 || is_ovid_code(at + 1);
     return is_tag && ends_word(at[size]) ? size : 0;
 }
 
 static unsigned suffix_fields(struct evd_text suffix) {
     unsigned all = 0;
     for (size_t at = 1; at + 2 <= suffix.size_bytes; at += 3) {
+        at += strspn(suffix.bytes + at, " ");
         unsigned fields = fields_named((struct evd_text){suffix.bytes + at, 2}, OVID);
         if (fields == 0) return 0;
         all |= fields;
@@ -147,9 +168,10 @@ static bool is_proximity(struct evd_text word, bool follows_term) {
 static bool is_heading(struct evd_text word) {
     size_t slash = strcspn(word.bytes, "/");
     if (slash == 0 || slash >= word.size_bytes) return false;
-    return slash + 1 == word.size_bytes ||
-           is_among((struct evd_text){word.bytes + slash + 1, word.size_bytes - slash - 1},
-                    "exp|de|mj|ae|dt|th|tu|pc|su|di");
+    struct evd_text code = {word.bytes + slash + 1, strspn(word.bytes + slash + 1, LETTERS)};
+    if (slash + 1 + code.size_bytes < word.size_bytes && code.bytes[code.size_bytes] != ',') return false;
+    /* PK/PD and Ag/Ab are no headings. */
+    return code.size_bytes == 0 ? slash + 1 == word.size_bytes : slash > 2 && is_among(code, "exp|" SUBHEADINGS);
 }
 
 /* Why an unquoted word cannot be searched for as it is, or NULL. */
@@ -164,10 +186,10 @@ static const char *word_problem(struct evd_text word, enum evd_search_token_kind
     if (first == '#' || (after_name == '/' && is_among(name, "or|and") && strspn(word.bytes + letters + 1, DIGITS) > 0))
         return "refers to lines of a search history. Write out their terms.";
     if (is_heading(word) || (first == '/' && previous == TOKEN_QUOTED))
-        return "marks a subject heading, and there is no thesaurus here. Use keyword: instead.";
+        return "marks a subject heading, and there is no thesaurus here. Use keyword:, or quotes for plain text.";
     if ((letters > 1 && (after_name == '=' ||
                          (after_name == ':' && (letters + 1 < word.size_bytes || after == '(' || after == '"')))) ||
-        (after == '(' && is_among(word, "title|abs|key|title-abs|title-abs-key")) ||
+        (after == '(' && is_among(word, "title|abs|key|title-abs|title-abs-key|ti|ab|tiab|noft|mainsubject")) ||
         (!follows_term && after == ' ' && strspn(word.bytes, "ABHIMTUX") == 2 && is_among(word, "ti|ab|mh|au|tx")))
         return "names no known field. Use title:, abstract:, author:, journal:, keyword: or year:, or put it in "
                "quotes.";
@@ -180,6 +202,12 @@ static const char *word_problem(struct evd_text word, enum evd_search_token_kind
     return NULL;
 }
 
+/* A comma joins 1,000 and 2,4-D. It separates PMIDs, and Chinese words, which have no space after it. */
+static bool ends_list_item(const char *word, size_t size) {
+    return size > 0 && strchr(",;", word[size - 1]) != NULL &&
+           ((unsigned char)word[size] >= CJK_LEAD_BYTE || strspn(word, DIGITS) >= PMID_DIGITS);
+}
+
 static struct evd_search_token read_word(struct evd_search_source *source, const char *at,
                                          enum evd_search_token_kind previous) {
     struct evd_search_token token = {.kind = TOKEN_WORD, .text = {at, identifier_bytes(at, source->arena)}};
@@ -187,7 +215,7 @@ static struct evd_search_token read_word(struct evd_search_source *source, const
     size_t size = strspn(at, LETTERS);
     unsigned fields = at[size] == ':' ? fields_named((struct evd_text){at, size}, OURS) : 0;
     if (fields != 0) return (struct evd_search_token){.kind = TOKEN_FIELD, .text = {at, size + 1}, .fields = fields};
-    while (!ends_word(at[size]) && suffix_bytes(at + size) == 0)
+    while (!ends_word(at[size]) && suffix_bytes(at + size) == 0 && !ends_list_item(at, size))
         size++;
     assert(size > 0);
     token.text.size_bytes = size;

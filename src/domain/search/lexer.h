@@ -4,6 +4,8 @@
 
 #include "domain/search/tree.h"
 
+enum { PMID_DIGITS = 6 }; /* a shorter number is a PMID only under that field */
+
 enum evd_search_token_kind {
     TOKEN_END,
     TOKEN_WORD,

@@ -17,7 +17,7 @@
 #include <assert.h>
 #include <string.h>
 
-enum { LAST_YEAR = 9999, YEAR_DIGITS = 4, PMID_DIGITS = 6, DOI_PREFIX_BYTES = 7 };
+enum { LAST_YEAR = 9999, YEAR_DIGITS = 4, DOI_PREFIX_BYTES = 7 };
 
 struct parser {
     struct evd_search_source source;
@@ -81,8 +81,25 @@ static void check_wildcards(struct parser *parser, struct evd_text text, size_t 
                  "is not supported as a wildcard. Remove it, use * at the end of a word, or join the spellings with "
                  "OR.");
     }
+    if (parser->is_in_tag && !is_quoted && text.bytes[text.size_bytes - 1] == ':')
+        fail(parser, text, "ends in Ovid's truncating colon. Write * instead.");
     if (truncations > prefixes)
         fail(parser, text, "can be truncated only at the end of a word of two or more letters, as in random*.");
+}
+
+/* "randomi- zed" is one word and "cost- effective" two, so neither is guessed at. "pre- and post-" is whole. */
+static void check_line_break(struct parser *parser, struct evd_text text, const struct evd_search_word *word) {
+    static const char *const conjunctions[] = {"and ", "or ", "not ", "to ", "versus ", "vs"};
+    struct evd_text source = parser->source.text, found = {text.bytes + word->start, word->end - word->start};
+    const char *end = found.bytes + found.size_bytes;
+    struct evd_text rest = {end, (size_t)(source.bytes + source.size_bytes - end)};
+    bool is_soft = found.size_bytes > 2 && memcmp(end - 2, "\u00AD", 2) == 0;
+    if (!(is_soft ? take(&rest, " ") : end[-1] >= 'a' && end[-1] <= 'z' && take(&rest, "- "))) return;
+    rest = evd_text_trim(rest);
+    if (rest.size_bytes == 0 || rest.bytes[0] < 'a' || rest.bytes[0] > 'z') return;
+    for (size_t i = 0; i < sizeof conjunctions / sizeof *conjunctions; i++)
+        if (take(&rest, conjunctions[i])) return;
+    fail(parser, found, "ends in a hyphen, as at a line break. Join the word, or delete the hyphen or the space.");
 }
 
 /* NULL when the text has no word. */
@@ -94,6 +111,7 @@ static struct evd_search_term *terms_of(struct parser *parser, struct evd_text t
         bool is_long_enough = first != NULL || word.size_bytes > 1;
         *link = evd_search_term_new((struct evd_text){word.bytes, word.size_bytes}, parser->source.arena);
         if (++parser->words > EVD_SEARCH_QUERY_WORDS) fail(parser, text, "exceeds the limit of 500 words.");
+        check_line_break(parser, text, &word);
         if (!is_long_enough || word.end == text.size_bytes || strchr("*$", text.bytes[word.end]) == NULL) continue;
         (*link)->is_prefix = true;
         prefixes++;
@@ -179,10 +197,27 @@ static bool is_et_al(const struct evd_search_token *word) {
            evd_search_et_al_end(text_between(word, word + 1), 0) > 0;
 }
 
+/* Any of a pasted list of DOIs and PMIDs, as in PubMed. NULL unless the tokens up to `end` are such a list. */
+static struct evd_search_query *parse_identifiers(struct parser *parser, const struct evd_search_token *end,
+                                                  unsigned fields) {
+    struct evd_search_query *any = NULL;
+    for (const struct evd_search_token *word = parser->token; word < end; word++) {
+        struct evd_text text = word->text;
+        if (word->kind != TOKEN_WORD) return NULL;
+        text.size_bytes -= strchr(",;", text.bytes[text.size_bytes - 1]) != NULL;
+        struct evd_search_query *identifier = identifier_of(text, fields, parser->source.arena);
+        if (identifier == NULL) return NULL;
+        any = evd_search_join(EVD_SEARCH_OR, any, identifier, parser->source.arena);
+    }
+    parser->token = end;
+    return any;
+}
+
 /* All of the tokens up to `end`, in any order. The name before "et al" is an author. */
 static struct evd_search_query *parse_words(struct parser *parser, const struct evd_search_token *end,
                                             unsigned fields) {
-    struct evd_search_query *all = NULL;
+    struct evd_search_query *any = parse_identifiers(parser, end, fields), *all = NULL;
+    if (any != NULL) return any;
     while (parser->token < end) {
         const struct evd_search_token *word = parser->token++;
         const struct evd_search_token *last =
@@ -237,12 +272,11 @@ static struct evd_search_query *parse_operand(struct parser *parser, unsigned fi
     if (named != NULL) fields = named->fields;
     struct evd_text text = text_between(first, end - 1);
     struct evd_search_query *query;
+    bool was_in_tag = parser->is_in_tag;
+    parser->is_in_tag = was_in_tag || is_tagged;
     if (first->kind == TOKEN_OPEN) {
-        bool was_in_tag = parser->is_in_tag;
-        parser->is_in_tag = was_in_tag || is_tagged;
         query = parse_group(parser, fields);
-        parser->is_in_tag = was_in_tag;
-    } else if (is_tagged || parser->is_in_tag) {
+    } else if (parser->is_in_tag) {
         parser->token = end;
         query = leaf_of(parser, text, fields);
     } else if (is_negated && end - first > 1) {
@@ -250,6 +284,7 @@ static struct evd_search_query *parse_operand(struct parser *parser, unsigned fi
     } else {
         query = parse_words(parser, end, fields);
     }
+    parser->is_in_tag = was_in_tag;
     if (query == NULL) return fail(parser, text, "has no letter or digit to search for.");
     if (is_tagged) parser->token = end + 1;
     return query;
@@ -331,6 +366,20 @@ static const struct evd_search_token *find_line_number(const struct evd_search_t
     return NULL;
 }
 
+/* The number that ends a pasted line such as "a.tw. (1234)" or "a[tiab] 1,234", or NULL. */
+static const struct evd_search_token *find_result_count(const struct evd_search_token *token) {
+    for (bool has_tag = false; token->kind != TOKEN_END; token++) {
+        has_tag |= token->kind == TOKEN_TAG;
+        if (!has_tag || (token->kind != TOKEN_TAG && token->kind != TOKEN_CLOSE)) continue;
+        size_t parentheses = token[1].kind == TOKEN_OPEN;
+        const struct evd_search_token *number = token + 1 + parentheses;
+        if (number->kind == TOKEN_WORD && strspn(number->text.bytes, "0123456789,") >= number->text.size_bytes &&
+            number[1].kind == (parentheses ? TOKEN_CLOSE : TOKEN_END) && number[1 + parentheses].kind == TOKEN_END)
+            return number;
+    }
+    return NULL;
+}
+
 const struct evd_search_query *evd_search_query_parse(struct evd_text text, struct evd_arena *arena,
                                                       struct evd_search_error *ret_error) {
     struct parser parser = {.source = {.arena = arena}};
@@ -338,7 +387,9 @@ const struct evd_search_query *evd_search_query_parse(struct evd_text text, stru
     if (combines_line_numbers(parser.token))
         fail(&parser, parser.source.text,
              "refers to lines of a search history. Write out their terms, or put the numbers in quotes.");
-    const struct evd_search_token *line = find_line_number(parser.token);
+    const struct evd_search_token *line = find_line_number(parser.token), *count = find_result_count(parser.token);
+    if (count != NULL && (line == NULL || line == count))
+        fail(&parser, count->text, "looks like a number of results. Delete it, or write AND before it.");
     if (line != NULL)
         fail(&parser, line->text,
              "looks like a line number of a search history. Delete it, write out that line's terms, or use quotes.");

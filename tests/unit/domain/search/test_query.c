@@ -67,6 +67,17 @@ static const struct example queries[] = {
     {"https://doi.org/10.1016/S0140-6736(20)30183-5", "0"},
     {"PMID: 31986264", "1"},
     {"0all OR y2020", ""},
+    {"″heart attack″", "0"},
+    {"heart attack.ti, ab.", "0"},
+    {"(rats or stroke). ti,\r\nab, kw.", "12"},
+    {"heart. tw.", "01"},
+    {"heart.ti. AND 2020", "0"},
+    {"heart[ti] 2020[dp]", "0"},
+    {"\"heart- and attack\" OR PK/PD OR \"rats:\".tw.", "1"},
+    {"治疗，阿司匹林", "3"},
+    {"31986264\n10.1016/S0140-6736(20)30183-5", "01"},
+    {"11111111,31986264; 22222222", "1"},
+    {"31986264 heart", "1"},
 };
 
 static const struct example plain_queries[] = {
@@ -128,6 +139,18 @@ static const struct {
     {"year:20", 6, "range"},
     {"doi:x", 5, "DOI"},
     {"a AND %", 7, "no letter"},
+    {"``heart attack''", 1, "double quotes"},
+    {"trial. pt.", 6, "field tag"},
+    {"random:.tw.", 1, "colon"},
+    {"(a or placebo:).mp.", 7, "colon"},
+    {"a.tw. (1234)", 8, "number of results"},
+    {"a.tw. 12", 7, "number of results"},
+    {"(a[ti] OR b[ti])\t1,234", 18, "number of results"},
+    {"Health Care/ec, mt", 8, "subject heading"},
+    {"Stroke/dt,th", 1, "subject heading"},
+    {"ti(a)", 1, "field"},
+    {"a OR randomi-\r\nzed", 6, "line break"},
+    {"\"a randomi\u00AD zed trial\"", 4, "line break"},
 };
 
 static void expect_found(struct example example, bool is_plain) {
