@@ -6,7 +6,7 @@
 #include <string.h>
 
 /* An exclusive lock needs no shared memory. A crash may lose the last commits, each together with its progress. */
-static const char settings[] = "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL;"
+static const char settings[] = "PRAGMA page_size = 4096; PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = NORMAL; PRAGMA journal_size_limit = 0;"
                                "PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY;"
                                "PRAGMA secure_delete = OFF; PRAGMA cell_size_check = ON;";
@@ -58,7 +58,10 @@ static int as_damage(int code) {
 void evd_sql_open(struct evd_sql *sql, const char *path, bool creates) {
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | (creates ? SQLITE_OPEN_CREATE : 0);
     assert(sql->connection == NULL);
-    int code = sqlite3_open_v2(path, &sql->connection, flags, NULL);
+    int code = sqlite3_open_v2(path, &sql->connection, flags, evd_sql_checksum_vfs());
+    if (code == SQLITE_OK && creates)
+        code =
+            sqlite3_file_control(sql->connection, "main", SQLITE_FCNTL_RESERVE_BYTES, &(int){EVD_SQL_CHECKSUM_BYTES});
     if (code == SQLITE_OK) code = sqlite3_exec(sql->connection, settings, NULL, NULL, NULL);
     if (code == SQLITE_OK && creates) code = sqlite3_exec(sql->connection, schema, NULL, NULL, NULL);
     if (code == SQLITE_OK)

@@ -10,7 +10,7 @@
 
 #include <sqlite3.h>
 
-enum { EVD_SQL_STATEMENTS = 24, EVD_SQL_REVISION_SHIFT = 32 };
+enum { EVD_SQL_STATEMENTS = 24, EVD_SQL_REVISION_SHIFT = 32, EVD_SQL_PAGE_BYTES = 4096, EVD_SQL_CHECKSUM_BYTES = 8 };
 
 /* The values of the column `presence`. */
 enum evd_sql_presence { EVD_SQL_UNLISTED, EVD_SQL_PRESENT, EVD_SQL_REMOVED };
@@ -49,6 +49,11 @@ int64_t evd_sql_run(struct evd_sql *sql, const char *literal, const int64_t *num
 
 /** The 64 bits that stand for a facet or a digest. */
 int64_t evd_sql_hash(evd_uuid digest);
+
+/* checksum.c */
+
+/** The name of a VFS that gives SQLITE_CORRUPT for a changed page. A new file must reserve the checksum's bytes. */
+const char *evd_sql_checksum_vfs(void);
 
 /* rows.c */
 

@@ -110,7 +110,7 @@ class Model {
   /** Draws no random numbers while it waits, so that a seed replays. */
   async settle(): Promise<void> {
     const filters = this.#filters();
-    for (const rule of [['', () => true], ['NOT year:1999', () => true]] satisfies Rule[]) await until('the index', () => this.agrees(rule, filters));
+    for (const rule of [['', () => true], ['NOT year:1999', () => true], ['stroke', has('stroke ')]] satisfies Rule[]) await until('the index', () => this.agrees(rule, filters));
   }
 }
 
@@ -136,6 +136,7 @@ test('random queries and filters give what a plain scan gives', async context =>
     async () => {},
     async () => rmSync(file),
     () => damage(daemon, file, bytes => bytes.fill(0x55, 8192)),
+    () => damage(daemon, file, bytes => Buffer.from(bytes.toString('latin1').replaceAll('troke', 'truck'), 'latin1')), // still well-formed
     () => damage(daemon, file, bytes => bytes.subarray(0, 5000)),
     async () => { await daemon.kill(); await daemon.restart(); },
   ];
