@@ -94,6 +94,23 @@ START_TEST(a_new_index_covers_old_records_of_every_project_and_is_built_once) {
 }
 END_TEST
 
+START_TEST(a_removed_index_leaves_no_keys) {
+    prepare();
+    open_with(indexes, 1);
+    insert(THINGS, 1, GROUP);
+    reopen_with(NULL, 0);
+    const struct evd_database *database = &((struct evd_embedded *)store)->database;
+    rocksdb_readoptions_t *options = rocksdb_readoptions_create();
+    rocksdb_iterator_t *keys =
+        rocksdb_create_iterator_cf(database->base, options, database->families[EVD_FAMILY_INDEX]);
+    rocksdb_iter_seek_to_first(keys);
+    ck_assert(!rocksdb_iter_valid(keys));
+    rocksdb_iter_destroy(keys);
+    rocksdb_readoptions_destroy(options);
+    suite_close();
+}
+END_TEST
+
 START_TEST(an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition) {
     static const struct evd_index changed = {"by_rank", THINGS, 1, 1, {"version"}};
     const struct evd_key key = key_in(THINGS, 1, 0);
@@ -181,7 +198,7 @@ START_TEST(the_audit_lists_records_once_and_flushes_nothing) {
 END_TEST
 
 EVD_TEST_MAIN("store: index backfill", a_new_index_covers_old_records_of_every_project_and_is_built_once,
-              an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition,
+              a_removed_index_leaves_no_keys, an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition,
               a_killed_build_resumes_at_its_last_checkpoint,
               the_audit_reports_each_missing_and_stale_entry_of_a_project_once,
               the_audit_lists_records_once_and_flushes_nothing)
