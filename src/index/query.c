@@ -13,6 +13,7 @@
 #include <string.h>
 
 enum { FEW = 1000, STEPS_PER_CLOCK_CHECK = 10000, MOST_STUDIES = 1 << 26 };
+enum { ENTRIES_PER_LOOKUP = 10 }; /* a walk passes this many in the time that it takes to look up and sort one match */
 
 struct plan {
     struct evd_sql *sql;
@@ -28,6 +29,13 @@ static void add_match(struct plan *plan, uint32_t number, uint32_t revision) {
     if (revision <= sql->matched[number]) return;
     plan->matches += sql->matched[number] == 0;
     sql->matched[number] = revision;
+}
+
+/* A walk passes about studies / matches entries for each row of the page. Filters could make it pass them all. */
+static bool has_few_matches(const struct plan *plan, int64_t studies) {
+    if (plan->matches >= FEW) return false;
+    return plan->query->condition_count > 0 ||
+           plan->matches * plan->matches * ENTRIES_PER_LOOKUP < studies * (int64_t)plan->query->limit;
 }
 
 static void match_text(struct plan *plan) {
@@ -48,7 +56,7 @@ static void match_text(struct plan *plan) {
         struct evd_sql_study row = evd_sql_study_read(sql, plan->query->also.items[i]);
         add_match(plan, (uint32_t)row.number, (uint32_t)row.revision);
     }
-    plan->has_few_matches = plan->matches < FEW;
+    plan->has_few_matches = has_few_matches(plan, (int64_t)last);
 }
 
 static const struct evd_facet_condition *find_rare(const struct plan *plan) {
