@@ -33,7 +33,7 @@ test('a search result is highlighted, tagged, exported and screened in turn', { 
   await sees(dialog, 'still being brought up to date');
   await page.unroute(list);
   await click(dialog, 'Try again');
-  await dialog.getByLabel('Tag name').fill('Zinc trial');
+  await dialog.locator('input[name=name]:focus').fill('Zinc trial');
   await audit(page, 'search-tag');
   await click(dialog, 'Apply to 213 studies');
   await sees(dialog, 'The tag is now on 213 studies.');

@@ -14,6 +14,9 @@ const BATCH = 200;
 const CHANGES = { private: 'Add it for me only', shared: 'Add it and share it', remove: 'Remove my tag' };
 const studies = (n: number) => count(n, 'study', 'studies');
 
+/** The field appears after the dialog has opened and given the focus to Close. */
+const focus = (input: HTMLInputElement | null) => input?.focus();
+
 export function TagDialog({ filters, onClose }: { filters: Filters; onClose: () => void }) {
   const { api, hasRole } = useProject();
   const found = useLoad((signal) => allIds(api, filters, signal));
@@ -46,7 +49,7 @@ export function TagDialog({ filters, onClose }: { filters: Filters; onClose: () 
           ) : (
             <Form submit={`Apply to ${studies(ids.length)}`} onSubmit={(data) => apply(ids, textOf(data, 'name'))}>
               <Field label="Tag name">
-                <input name="name" required maxLength={33} autocomplete="off" />
+                <input ref={focus} name="name" required maxLength={33} autocomplete="off" />
               </Field>
               {Object.entries(CHANGES)
                 .filter(([key]) => mayShare || key !== 'shared')
