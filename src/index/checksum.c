@@ -1,8 +1,8 @@
 /*
  * A checksum at the end of each page of an index file.
  *
- * SQLite checks only the structure of a page, so changed bytes inside a value would give wrong totals. This wraps the
- * default VFS, as SQLite's cksumvfs extension does, which Debian does not build.
+ * SQLite checks only the structure of a page, so changed bytes inside a value would give wrong totals. This is a shim
+ * over the default VFS, like SQLite's cksumvfs extension, which Debian does not build.
  */
 #include "index/database.h"
 
@@ -10,18 +10,13 @@
 #include <pthread.h>
 #include <string.h>
 
-enum { SMALLEST_PAGE_BYTES = 512, CONTENT_BYTES = EVD_SQL_PAGE_BYTES - EVD_SQL_CHECKSUM_BYTES };
+enum { HEADER_BYTES = 100, CONTENT_BYTES = EVD_SQL_PAGE_BYTES - EVD_SQL_CHECKSUM_BYTES };
 
 static sqlite3_vfs checked_vfs, *plain_vfs;
 
-/* Follows the default VFS's own state in the memory of a file. */
-struct methods {
-    sqlite3_io_methods checked; /* first: the file points to it */
-    const sqlite3_io_methods *plain;
-};
-
-static const sqlite3_io_methods *plain_methods(const sqlite3_file *file) {
-    return ((const struct methods *)file->pMethods)->plain;
+/* The default VFS's file follows ours in memory. */
+static sqlite3_file *plain(sqlite3_file *file) {
+    return file + 1;
 }
 
 /* Each step is a bijection, so a change within one word always shows. The offset reveals a misplaced page. */
@@ -35,13 +30,20 @@ static uint64_t checksum_of(const char *page, sqlite3_int64 offset) {
     return sum;
 }
 
+/* From version 3.45 on, SQLite also reads parts of overflow pages. */
 static int read_checked(sqlite3_file *file, void *bytes, int size_bytes, sqlite3_int64 offset) {
-    int code = plain_methods(file)->xRead(file, bytes, size_bytes, offset);
-    if (size_bytes < SMALLEST_PAGE_BYTES) return code; /* the header, which is read again with its page */
-    if (code == SQLITE_IOERR_SHORT_READ || size_bytes != EVD_SQL_PAGE_BYTES) return SQLITE_CORRUPT;
-    if (code != SQLITE_OK) return code;
-    uint64_t sum = checksum_of(bytes, offset);
-    return memcmp((const char *)bytes + CONTENT_BYTES, &sum, sizeof sum) == 0 ? SQLITE_OK : SQLITE_CORRUPT;
+    const sqlite3_io_methods *methods = plain(file)->pMethods;
+    if (offset + size_bytes <= HEADER_BYTES) /* a new file has none, and it is read again with its page */
+        return methods->xRead(plain(file), bytes, size_bytes, offset);
+    char page[EVD_SQL_PAGE_BYTES];
+    sqlite3_int64 skipped = offset % EVD_SQL_PAGE_BYTES;
+    if (skipped + size_bytes > EVD_SQL_PAGE_BYTES) return SQLITE_CORRUPT;
+    int code = methods->xRead(plain(file), page, EVD_SQL_PAGE_BYTES, offset - skipped);
+    if (code != SQLITE_OK) return code == SQLITE_IOERR_SHORT_READ ? SQLITE_CORRUPT : code;
+    uint64_t sum = checksum_of(page, offset - skipped);
+    if (memcmp(page + CONTENT_BYTES, &sum, sizeof sum) != 0) return SQLITE_CORRUPT;
+    memcpy(bytes, page + skipped, (size_t)size_bytes);
+    return SQLITE_OK;
 }
 
 static int write_checked(sqlite3_file *file, const void *bytes, int size_bytes, sqlite3_int64 offset) {
@@ -50,29 +52,57 @@ static int write_checked(sqlite3_file *file, const void *bytes, int size_bytes, 
     uint64_t sum = checksum_of(bytes, offset);
     memcpy(page, bytes, CONTENT_BYTES);
     memcpy(page + CONTENT_BYTES, &sum, sizeof sum);
-    return plain_methods(file)->xWrite(file, page, size_bytes, offset);
+    return plain(file)->pMethods->xWrite(plain(file), page, size_bytes, offset);
 }
+
+#define FORWARD(method, parameters, ...)                                                                               \
+    static int forward_##method parameters {                                                                           \
+        return plain(file)->pMethods->method(plain(file), ##__VA_ARGS__);                                              \
+    }
+
+// clang-format off
+FORWARD(xClose, (sqlite3_file *file))
+FORWARD(xTruncate, (sqlite3_file *file, sqlite3_int64 size_bytes), size_bytes)
+FORWARD(xSync, (sqlite3_file *file, int flags), flags)
+FORWARD(xFileSize, (sqlite3_file *file, sqlite3_int64 *ret_size_bytes), ret_size_bytes)
+FORWARD(xLock, (sqlite3_file *file, int level), level)
+FORWARD(xUnlock, (sqlite3_file *file, int level), level)
+FORWARD(xCheckReservedLock, (sqlite3_file *file, int *ret_is_held), ret_is_held)
+FORWARD(xFileControl, (sqlite3_file *file, int operation, void *argument), operation, argument)
+FORWARD(xSectorSize, (sqlite3_file *file))
+FORWARD(xDeviceCharacteristics, (sqlite3_file *file))
+// clang-format on
+
+/* Version 1 has no memory mapping, which would bypass xRead. */
+static const sqlite3_io_methods checked_methods = {.iVersion = 1,
+                                                   .xClose = forward_xClose,
+                                                   .xRead = read_checked,
+                                                   .xWrite = write_checked,
+                                                   .xTruncate = forward_xTruncate,
+                                                   .xSync = forward_xSync,
+                                                   .xFileSize = forward_xFileSize,
+                                                   .xLock = forward_xLock,
+                                                   .xUnlock = forward_xUnlock,
+                                                   .xCheckReservedLock = forward_xCheckReservedLock,
+                                                   .xFileControl = forward_xFileControl,
+                                                   .xSectorSize = forward_xSectorSize,
+                                                   .xDeviceCharacteristics = forward_xDeviceCharacteristics};
 
 /* The write-ahead log has checksums of its own, which SQLite checks when it opens the file. */
 static int open_checked(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int flags, int *ret_flags) {
     assert(vfs == &checked_vfs);
-    int code = plain_vfs->xOpen(plain_vfs, path, file, flags, ret_flags);
-    if (code != SQLITE_OK || ((unsigned)flags & SQLITE_OPEN_MAIN_DB) == 0) return code;
-    struct methods *methods = (void *)((char *)file + plain_vfs->szOsFile);
-    *methods = (struct methods){.checked = *file->pMethods, .plain = file->pMethods};
-    methods->checked.iVersion = 1; /* no memory mapping, which would bypass xRead */
-    methods->checked.xRead = read_checked;
-    methods->checked.xWrite = write_checked;
-    file->pMethods = &methods->checked;
-    return SQLITE_OK;
+    if (((unsigned)flags & SQLITE_OPEN_MAIN_DB) == 0) return plain_vfs->xOpen(plain_vfs, path, file, flags, ret_flags);
+    int code = plain_vfs->xOpen(plain_vfs, path, plain(file), flags, ret_flags);
+    file->pMethods = plain(file)->pMethods == NULL ? NULL : &checked_methods;
+    return code;
 }
 
 static void register_vfs(void) {
     plain_vfs = sqlite3_vfs_find(NULL);
-    assert(plain_vfs != NULL && (size_t)plain_vfs->szOsFile % _Alignof(struct methods) == 0);
+    assert(plain_vfs != NULL);
     checked_vfs = *plain_vfs;
     checked_vfs.zName = "evidenced-checksum";
-    checked_vfs.szOsFile += (int)sizeof(struct methods);
+    checked_vfs.szOsFile += (int)sizeof(sqlite3_file);
     checked_vfs.xOpen = open_checked;
     (void)sqlite3_vfs_register(&checked_vfs, 0);
 }
