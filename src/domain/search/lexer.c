@@ -197,7 +197,9 @@ static const char *word_problem(struct evd_text word, enum evd_search_token_kind
     if (first == '!' ||
         (first == '-' && previous != TOKEN_FIELD && previous != TOKEN_CLOSE && (word.size_bytes > 1 || after != ' ')))
         return "does not exclude anything. Use NOT, or put it in quotes.";
-    if (strcspn(word.bytes, "|~^") < word.size_bytes)
+    if (letters > 1 && letters + 1 == word.size_bytes && (after_name == '!' || after_name == '%'))
+        return "ends in another database's wildcard. Write * instead, or delete the sign.";
+    if (strcspn(word.bytes, "|~^") < word.size_bytes || is_among(word, "andnot|butnot"))
         return "has an operator that is not supported. Use AND, OR or NOT.";
     return NULL;
 }

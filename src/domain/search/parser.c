@@ -172,6 +172,18 @@ static struct evd_search_query *person_of(struct parser *parser, struct evd_text
     return evd_search_join(EVD_SEARCH_OR, any, evd_search_phrase_new(words, IN_AUTHORS, arena), arena);
 }
 
+/* "Anne Lund" is usually stored as "Lund, Anne". NULL unless the text has several words. */
+static struct evd_search_query *surname_first(struct parser *parser, struct evd_text text) {
+    struct evd_search_term *first = terms_of(parser, text), **last = &first;
+    if (first == NULL || first->next == NULL) return NULL;
+    while ((*last)->next != NULL)
+        last = &(*last)->next;
+    struct evd_search_term *surname = *last;
+    *last = NULL;
+    surname->next = first;
+    return evd_search_phrase_new(surname, IN_AUTHORS, parser->source.arena);
+}
+
 /* NULL without an error when the text has no word. */
 static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text text, unsigned fields) {
     struct evd_arena *arena = parser->source.arena;
@@ -184,6 +196,9 @@ static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text t
     struct evd_search_term *terms = terms_of(parser, text);
     if (terms == NULL) return NULL;
     struct evd_search_query *phrase = evd_search_phrase_new(terms, fields == 0 ? IN_DEFAULT : fields, arena);
+    if (fields == IN_AUTHORS && memchr(text.bytes, ' ', text.size_bytes) != NULL &&
+        memchr(text.bytes, ',', text.size_bytes) == NULL)
+        return evd_search_join(EVD_SEARCH_OR, phrase, surname_first(parser, text), arena);
     int year = fields == 0 && terms->next == NULL && !terms->is_prefix ? evd_search_year_of(terms->word) : 0;
     return year == 0 ? phrase : evd_search_join(EVD_SEARCH_OR, phrase, evd_search_years_new(year, year, arena), arena);
 }
@@ -195,6 +210,13 @@ static struct evd_text text_between(const struct evd_search_token *first, const 
 static bool is_et_al(const struct evd_search_token *word) {
     return word[0].kind == TOKEN_WORD && word[1].kind == TOKEN_WORD && word[1].text.size_bytes <= strlen("al.,") &&
            evd_search_et_al_end(text_between(word, word + 1), 0) > 0;
+}
+
+/* The letter in "Lund et al. 2020a" is the citing paper's. */
+static struct evd_text without_year_letter(struct evd_text word) {
+    struct evd_text rest = word;
+    bool has_letter = take_year(&rest) > 0 && rest.size_bytes == 1 && rest.bytes[0] >= 'a' && rest.bytes[0] <= 'z';
+    return has_letter ? evd_text_cut(word, YEAR_DIGITS) : word;
 }
 
 /* Any of a pasted list of DOIs and PMIDs, as in PubMed. NULL unless the tokens up to `end` are such a list. */
@@ -217,6 +239,7 @@ static struct evd_search_query *parse_identifiers(struct parser *parser, const s
 static struct evd_search_query *parse_words(struct parser *parser, const struct evd_search_token *end,
                                             unsigned fields) {
     struct evd_search_query *any = parse_identifiers(parser, end, fields), *all = NULL;
+    bool has_author = false;
     if (any != NULL) return any;
     while (parser->token < end) {
         const struct evd_search_token *word = parser->token++;
@@ -226,6 +249,8 @@ static struct evd_search_query *parse_words(struct parser *parser, const struct 
         bool is_author = (fields == 0 || fields == IN_AUTHORS) && is_et_al(last + 1);
         struct evd_text text = text_between(word, is_author ? last : word);
         if (is_author) parser->token = last + 3;
+        if (has_author) text = without_year_letter(text);
+        has_author |= is_author;
         all = evd_search_join(EVD_SEARCH_AND, all, leaf_of(parser, text, is_author ? IN_AUTHORS : fields),
                               parser->source.arena);
     }
