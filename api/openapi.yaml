@@ -834,7 +834,7 @@ paths:
       description: |-
         Withdraws the votes, adjudications and forms of a current or former member, and retracts the gold that they reconciled.
         History is kept. Counts are in the operation's `result.withdrawal`. If a completed stage would change, the operation
-        ends as `StageCompleted` before it changes anything. Callers cannot withdraw their own work this way.
+        ends as `StageCompleted` before it changes anything, and as `InUse` if the member has external data. Callers cannot withdraw their own work this way.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -51304,6 +51304,11 @@ components:
             type: string
             format: uuid
           description: The completed stages that must be reopened first.
+        external:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies with external data of theirs. Adopt it or undo its load first.
     WorkPage:
       type: object
       description: One page of the caller's work.

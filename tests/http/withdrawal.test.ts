@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { External } from './support/adoption.js';
 import type { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { Extraction } from './support/extraction.js';
@@ -127,6 +128,17 @@ test('the counts do not show a blinded vote through the form that goes with it',
   await body(twin.post(`${review.session()}/complete`, review.body({ randomised: false })));
   assert.deepEqual(await operate(review, pathOf(twin), { reason }), { changed: 0, deferred: 0, withdrawal: { ...none, studies: 1, votes: 1 } });
   assert.equal((await read(review, `studies/${review.studies[0]}`)).forms[0].places, 0);
+});
+
+test('work that is still being moved in must be adopted first, so that it cannot return later', async () => {
+  const review = await Review.ready(daemon), twin = await review.member('reviewer'), external = await External.ofForm(review);
+  await external.load(['studyId,randomised', `${review.studies[0]},no`], `reviewer=${twin.id}`);
+  assert.deepEqual(await withdraw(review, twin, true), { ...none, external: 1 });
+  const refused = await body(review.admin.finish(`${review.path}/${pathOf(twin)}`, { body: { reason } }));
+  assert.deepEqual([refused.refusal, (await twin.get(review.path)).status], ['InUse', 200]);
+  await external.adopt();
+  assert.deepEqual(await withdraw(review, twin), { ...none, studies: 1, forms: 1 });
+  await verified(review);
 });
 
 test('bad requests are refused, and two withdrawals at once withdraw each vote once', async () => {

@@ -131,9 +131,13 @@ struct evd_outcome evd_withdrawal_studies_refuse(struct evd_call *call, struct e
 }
 
 bool evd_withdrawal_studies_count(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
     const struct batch *batch = step->reads;
+    struct evd_withdrawal_counts *counts = step->operation->result->withdrawal;
     for (size_t i = 0; i < batch->count; i++)
-        evd_withdrawal_count(&batch->items[i]->change, step->operation->result->withdrawal, evd_call_arena(call));
+        evd_withdrawal_count(&batch->items[i]->change, counts, evd_call_arena(call));
+    for (size_t i = 0; i < step->count; i++)
+        counts->external += evd_withdrawal_has_external_work(step->records[i], state->member);
     return evd_sweep_advance(call, step, 0, 0);
 }
 

@@ -38,7 +38,11 @@ bool evd_withdrawal_advance(struct evd_call *call, struct evd_phase_step *step, 
 static bool count_derive(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_withdrawal_counts *counts = change_counts(call, step);
     if (!evd_withdrawal_studies_count(call, step)) return false;
-    if (!step->operation->dry_run && counts->completed_stages.count > 0) evd_phase_fail(step, EVD_STAGE_COMPLETED);
+    if (step->operation->dry_run) return true;
+    if (counts->completed_stages.count > 0)
+        evd_phase_fail(step, EVD_STAGE_COMPLETED);
+    else if (counts->external > 0)
+        evd_phase_fail(step, EVD_IN_USE); /* a later adoption would bring that work back */
     return true;
 }
 

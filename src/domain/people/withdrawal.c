@@ -24,6 +24,14 @@ bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, ev
     return session->version_seq > 0 && session->state.value != EVD_SESSION_WITHDRAWN;
 }
 
+bool evd_withdrawal_has_external_work(const struct evd_study *study, evd_uuid member) {
+    for (size_t i = 0; i < study->external_decisions.count; i++)
+        if (evd_uuid_equal(study->external_decisions.items[i].reviewer, member)) return true;
+    for (size_t i = 0; i < study->external_values.count; i++)
+        if (evd_uuid_equal(study->external_values.items[i].reviewer, member)) return true;
+    return false;
+}
+
 bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid member) {
     return gold != NULL && evd_uuid_equal(gold->published_by, member) && !evd_uuid_is_nil(gold->saved);
 }

@@ -55,6 +55,14 @@ export function WithdrawWork({ member, name, onClose, onDone }: Props) {
                 </span>
                 <a href={link('stages')}>Open the stages</a>
               </Note>
+            ) : counts.external ? (
+              <Note tone="warn">
+                <span class="grow">
+                  Their work on {count(counts.external, 'study', 'studies')} is still being moved in. First finish
+                  moving in, or undo those loads.
+                </span>
+                <a href={link('import')}>Open Import</a>
+              </Note>
             ) : (
               <Form danger submit={member.roles.length > 0 ? 'Remove and withdraw' : 'Withdraw'} onSubmit={withdraw}>
                 <p>

@@ -10,6 +10,9 @@ bool evd_withdrawal_affects(const struct evd_profile_summary *entry, evd_uuid me
 /** Has the member a saved or completed session on the study's form? */
 bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, evd_uuid member);
 
+/** Does the study hold work that the member did in another tool, and that an adoption would still make count? */
+bool evd_withdrawal_has_external_work(const struct evd_study *study, evd_uuid member);
+
 /** Did the member reconcile this gold (NULL is fine)? A bulk approval holds no judgement of theirs. */
 bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid member);
 
