@@ -350,6 +350,10 @@ static struct evd_search_query *parse_query(struct parser *parser, unsigned fiel
 }
 // NOLINTEND(misc-no-recursion)
 
+static bool is_operator(const struct evd_search_token *token) {
+    return token->kind == TOKEN_AND || token->kind == TOKEN_OR || token->kind == TOKEN_NOT;
+}
+
 /* Ovid's "1 or 2" and EBSCO's "S1 AND S2". */
 static bool combines_line_numbers(const struct evd_search_token *token) {
     bool has_operator = false;
@@ -357,7 +361,7 @@ static bool combines_line_numbers(const struct evd_search_token *token) {
         struct evd_text digits = token->text;
         uint64_t line;
         (void)take(&digits, "S");
-        if (token->kind == TOKEN_AND || token->kind == TOKEN_OR || token->kind == TOKEN_NOT)
+        if (is_operator(token))
             has_operator = true;
         else if (token->kind != TOKEN_OPEN && token->kind != TOKEN_CLOSE &&
                  (token->kind != TOKEN_WORD || digits.size_bytes >= YEAR_DIGITS || !evd_text_to_u64(digits, &line)))
@@ -372,7 +376,7 @@ static bool is_line_number(const struct evd_search_token *token) {
            digits + (token->text.bytes[digits] == '.') == token->text.size_bytes;
 }
 
-/* The number in a pasted line such as "2. a.tw.", "1 and a.tw." or "limit 3 to humans", or NULL. */
+/* The number in a pasted line such as "2. a.tw.", "(1 or 2) and a" or "limit 3 to humans", or NULL. */
 static const struct evd_search_token *find_line_number(const struct evd_search_token *first) {
     bool has_tag = false;
     for (const struct evd_search_token *token = first; token->kind != TOKEN_END; token++)
@@ -380,6 +384,10 @@ static const struct evd_search_token *find_line_number(const struct evd_search_t
     if (is_line_number(first) && first[1].kind != TOKEN_TAG && first[1].kind != TOKEN_END &&
         (has_tag || first[1].kind == TOKEN_OPEN || first->text.bytes[first->text.size_bytes - 1] == '.'))
         return first;
+    const struct evd_search_token *operand = first;
+    while (operand->kind == TOKEN_OPEN)
+        operand++;
+    if (!has_tag && is_line_number(operand) && is_operator(operand + 1) && is_line_number(operand + 2)) return operand;
     if (evd_text_equal_ignoring_case(first->text, EVD_TEXT("limit")) && is_line_number(first + 1)) return first + 1;
     for (const struct evd_search_token *token = first; has_tag && token->kind != TOKEN_END; token++) {
         if (token->kind != TOKEN_WORD && token->kind != TOKEN_OPEN) continue;

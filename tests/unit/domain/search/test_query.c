@@ -118,6 +118,8 @@ static const struct {
     {"(1 or 2) and 13", 1, "history"},
     {"or/1-3", 1, "history"},
     {"2. (a or b).ti,ab.", 1, "line number"},
+    {"(1 or 2) and stroke", 2, "line number"},
+    {"3 and 4 NOT rats", 1, "line number"},
     {"12 remind*.tw.", 1, "line number"},
     {"a.tw. and (1 or 2)", 12, "line number"},
     {"limit 3 to humans", 7, "line number"},
