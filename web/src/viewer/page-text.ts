@@ -7,6 +7,8 @@ type Piece = { node: Text; start: number };
 /** Valid until the page's text layer changes. Offsets are into `text`, as for `slice`. */
 export class PageText {
   text = '';
+  /** Where pdf.js began a new run of text, as it does when the font or its size changes. */
+  readonly runStarts = new Set<number>();
   readonly #pieces: Piece[] = [];
 
   /** `rotation` is the page's on the screen, in degrees. */
@@ -18,6 +20,8 @@ export class PageText {
     const walker = layer && document.createTreeWalker(layer);
     for (let node = walker?.nextNode(); node; node = walker?.nextNode()) {
       if (node instanceof HTMLBRElement) this.text += '\n';
+      // The spans that mark search results inside a run have no role.
+      if (node instanceof HTMLSpanElement && node.hasAttribute('role')) this.runStarts.add(this.text.length);
       if (!(node instanceof Text)) continue;
       this.#pieces.push({ node, start: this.text.length });
       this.text += node.data;

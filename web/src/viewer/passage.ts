@@ -3,7 +3,14 @@
 /** `[x, y, width, height]` in fractions of the unrotated page, from its top left corner. */
 export type Rectangle = [number, number, number, number];
 /** `sha256` identifies the file, and `page` counts from 1. */
-export type Passage = { sha256: string; page: number; text: string; rectangles: Rectangle[] };
+export type Passage = {
+  sha256: string;
+  page: number;
+  text: string;
+  rectangles: Rectangle[];
+  /** The whole of a number that the selection starts or ends in. */
+  cutNumber?: string;
+};
 
 let selected: Passage | undefined;
 const selectionListeners = new Set<() => void>();

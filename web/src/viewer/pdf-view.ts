@@ -11,6 +11,7 @@ import {
 import type { Matcher } from '../ui/highlighted';
 import { PageText } from './page-text';
 import type { Passage, Rectangle } from './passage';
+import { cutNumber, markedText } from './printed-numbers';
 import { rotated } from './rectangles';
 import { unreadablePdf } from './unreadable';
 
@@ -25,6 +26,8 @@ type Options = {
   onChange: () => void;
   onSelect: (passage: Passage | undefined) => void;
 };
+
+type PageSelection = { page: number; pageText: PageText; start: number; end: number };
 
 const FIT = 'page-width';
 
@@ -159,6 +162,7 @@ export class PdfView {
     };
     document.addEventListener('selectionchange', keepSelection, { signal });
     container.firstElementChild!.addEventListener('click', () => keepSelection() ?? select(undefined), { signal });
+    container.addEventListener('copy', (event) => this.#copyMarked(event), { signal, capture: true });
     const resizing = new ResizeObserver(() => {
       if (container.clientWidth > 0 && this.#viewer.currentScaleValue === FIT) this.fitWidth();
       this.#viewer.update();
@@ -170,10 +174,31 @@ export class PdfView {
     });
   }
 
+  /** Otherwise pdf.js copies the characters as they are. */
+  #copyMarked(event: ClipboardEvent): void {
+    const parts = [...this.#selectedPages()];
+    const marked = parts.map(({ pageText, start, end }) => markedText(pageText, start, end));
+    if (parts.every(({ pageText, start, end }, at) => marked[at] === pageText.text.slice(start, end))) return;
+    event.clipboardData?.setData('text/plain', marked.join('\n').split('\n').map(plainText).join('\n'));
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
   #readSelection(): Passage | undefined {
-    const { container, sha256 } = this.#options;
+    const { sha256 } = this.#options;
+    for (const { page, pageText, start, end } of this.#selectedPages()) {
+      const text = plainText(markedText(pageText, start, end));
+      if (!text) continue;
+      const rectangles = pageText.rectangles(start, end);
+      return { sha256, page, text, rectangles, cutNumber: cutNumber(pageText, start, end) };
+    }
+    return undefined;
+  }
+
+  *#selectedPages(): Generator<PageSelection> {
+    const { container } = this.#options;
     const selection = getSelection();
-    if (!selection || selection.isCollapsed || !container.contains(selection.anchorNode)) return undefined;
+    if (!selection || selection.isCollapsed || !container.contains(selection.anchorNode)) return;
     const range = selection.getRangeAt(0).cloneRange();
     // Firefox splits a selection into several ranges.
     const last = selection.getRangeAt(selection.rangeCount - 1);
@@ -182,10 +207,8 @@ export class PdfView {
       if (!range.intersectsNode(this.#pageView(page)!.div)) continue;
       const pageText = this.#textOf(page);
       const [start, end] = pageText.offsetsOf(range);
-      const text = plainText(pageText.text.slice(start, end));
-      if (text) return { sha256, page, text, rectangles: pageText.rectangles(start, end) };
+      yield { page, pageText, start, end };
     }
-    return undefined;
   }
 
   #pageView(page: number): PDFPageView | undefined {

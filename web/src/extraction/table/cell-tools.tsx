@@ -28,6 +28,10 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
   }, [cell]);
 
   function fillFromPdf() {
+    if (passage!.cutNumber)
+      return form.cursor.report(
+        `Nothing was filled in. Only a part of “${passage!.cutNumber}” is selected. Select all of it, or type the number.`,
+      );
     const last = form.cursor.fill(cell.position, passage!.text, { quotes: withPassage([], passage) });
     if (!last) return;
     getSelection()?.removeAllRanges();
