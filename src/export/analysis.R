@@ -95,12 +95,21 @@ draw <- function(model, d, heading, notes) {
   mtext(lines, side = 1, line = 3.5 + seq_along(lines), adj = 0, cex = 0.7)
 }
 
+# The studies that report this outcome and time only in another unit or as another measure.
+reported_otherwise <- function(d, effects) {
+  other <- effects[effects$outcome == d$outcome[1] & effects$time == d$time[1] & !effects$study_id %in% d$study_id, ]
+  if (nrow(other) == 0) return(NULL)
+  how <- apply(other[c("measure", "variant")], 1, joined)
+  paste("Reported in another way, and not included:", joined(paste0(other$study, " (", how, ")")))
+}
+
 # One plot, and its line of pooled.csv. The estimate is on the scale of the model: for a ratio, its logarithm.
-analyse <- function(d) {
+analyse <- function(d, effects) {
   d <- without_repeats(d)
   several <- d$study %in% d$study[duplicated(d$study)]
   d$label <- ifelse(several, apply(d[c("study", "treatment", "subgroup")], 1, joined), d$study)
   notes <- c(if (all(c("lower", "higher") %in% d$better)) "The directions of benefit differ: align the signs first",
+             if (any(d$pooled)) reported_otherwise(d, effects),
              paste0(d$label, ": ", d$note)[d$note != ""])
   scale <- switch(d$measure[1], RR = , OR = , HR = , IRR = , DOR = , IRLN = "log", PLO = "logit", ZCOR = "Fisher z", "")
   line <- data.frame(d[1, c("outcome", "time", "measure", "variant")], k = 0, scale, estimate = NA, ci.lb = NA,
@@ -119,11 +128,11 @@ effects <- with_effects(read_effects(c(commandArgs(trailingOnly = TRUE), "effect
 # Differences need one unit. Standardised ones must not mix changes with final scores (section 10.5.2).
 effects$variant <- ifelse(effects$measure %in% c("MD", "IRLN"), effects$unit,
                           ifelse(effects$measure == "SMD" & effects$score == "change", "change", ""))
-groups <- split(effects, do.call(paste, c(effects[c("outcome", "time", "measure", "variant")], sep = "\r")))
+groups <- split(effects, with(effects, paste(outcome, time, measure, tolower(variant), sep = "\r")))
 
 device <- if (capabilities("cairo")) cairo_pdf else pdf
 device("forest-plots.pdf", width = 9, height = min(100, 5 + 0.2 * max(sapply(groups, nrow))), onefile = TRUE)
-pooled <- do.call(rbind, unname(lapply(groups, analyse)))
+pooled <- do.call(rbind, unname(lapply(groups, analyse, effects)))
 invisible(dev.off())
 write.csv(pooled, "pooled.csv", row.names = FALSE, na = "")
 print(pooled, row.names = FALSE, digits = 4)

@@ -191,7 +191,8 @@ static void add_to_groups(struct evd_results_page *page, const struct evd_result
         const struct evd_result *result = table.effects[i].treatment;
         const struct evd_result_subject subject =
             evd_spellings_apply(&page->results->spellings, result->subject, page->file_arena, page->arena);
-        evd_analysis_groups_add(&page->results->groups, study->labelled->id, result->type, subject, page->file_arena);
+        evd_analysis_groups_add(&page->results->groups, study->labelled->id, result->type, subject,
+                                evd_result_effect_unit(result), page->file_arena);
     }
 }
 
@@ -205,8 +206,9 @@ static void check_groups(struct evd_results_page *page) {
     for (size_t i = 0; i < groups->count; i++) {
         const struct evd_analysis_group *group = groups->items[i];
         if (!evd_analysis_group_may_be_split(groups, i)) continue;
-        evd_buffer_print(&names, "%s%s%s%s (%zu %s)", names.size_bytes > 0 ? "; " : "", group->outcome.bytes,
-                         group->time.size_bytes > 0 ? ", " : "", group->time.bytes, group->study_count,
+        evd_buffer_print(&names, "%s%s%s%s%s%s (%zu %s)", names.size_bytes > 0 ? "; " : "", group->outcome.bytes,
+                         group->time.size_bytes > 0 ? ", " : "", group->time.bytes,
+                         group->unit.size_bytes > 0 ? ", in " : "", group->unit.bytes, group->study_count,
                          group->study_count == 1 ? "study" : "studies");
         if (!evd_uuids_contain(studies, group->last_study))
             EVD_LIST_PUT(page->arena, studies, NULL, &group->last_study);

@@ -108,6 +108,15 @@ test('analysis.R reads the effect table of an older form, and divides a shared c
   assert.match(cells(await analysed(review), 'k', 'ci.ub', 'notes').join(), /^2\|0\.5367.*shared control divided/);
 });
 
+test('a unit in capitals is pooled with the others, and a study in another unit is a note', { skip }, async () => {
+  const stay = (scale: string): OutcomeTable => [{ outcome: 'Stay', format: 'meanSd', scale }, { mean: '1', sd: '5', participants: 50 }, { mean: '3', sd: '5', participants: 50 }];
+  const median = { median: '5', participants: 8 };
+  const tables: OutcomeTable[] = [stay('days'), stay('Days'), stay('weeks'), [{ outcome: 'Stay', format: 'median' }, median, median]];
+  const review = await extract(tables.map(table => () => outcomeTables([table])));
+  assert.equal(cells(await analysed(review), 'variant', 'k', 'estimate', 'notes').find(line => line.startsWith('days')),
+    'days|2|-2|Reported in another way, and not included: S2 n.d. (MD, weeks), S3 n.d. (median)');
+});
+
 test('an estimate of the control against the treatment is left out, not pooled with the wrong sign', async () => {
   const review = await extract([0, 1].map(treated => () => {
     const tree: any = outcomeTables([[{ format: 'estimate', estimateType: 'OR' }, { estimate: treated ? '1.54' : '0.65', se: '0.2' }]]);

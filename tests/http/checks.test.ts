@@ -99,6 +99,20 @@ test('an outcome that one study names differently is a finding', async () => {
   assert.ok((await open(review)).includes('splitAnalysis Berg Chen'));
 });
 
+test('means in another unit are a finding, but not a unit in capitals', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, [...questions.slice(2, 5), { id: 'scale', label: 'Unit', kind: 'text', measures: 'scale' },
+    { id: 'mean', label: 'Stay', kind: 'decimal', unit: 'arm', measures: 'mean' }, { id: 'sd', label: 'SD', kind: 'decimal', unit: 'arm', measures: 'sd' }]);
+  await review.addStudies(['Abbott', 'Berg', 'Chen'].map(name => ({ title: name, authors: name, year: 2020 })));
+  for (const [at, scale] of ['days', ' Days ', 'weeks'].entries()) {
+    assert.deepEqual(await ofKind(review, 'splitAnalysis'), []);
+    const instances = [false, true].map(control => ({ arm: `${control}`, control, n: 50, mean: '3', sd: '2' }));
+    await complete(review, ada, review.studies[at]!, { scale, arm: { instances } });
+    await approve(review);
+  }
+  assert.deepEqual((await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail), ['Stay, in days (2 studies); Stay, in weeks (1 study)']);
+});
+
 test('two extractors of one name are a finding, for administrators only', async () => {
   const review = await Review.create(daemon);
   await review.addForm({ target: 2 }, [{ id: 'n', label: 'Participants', kind: 'integer' }]);

@@ -3,22 +3,25 @@
 #include <assert.h>
 
 static bool is_group_of(const struct evd_analysis_group *group, enum evd_result_type type,
-                        struct evd_result_subject subject) {
+                        struct evd_result_subject subject, struct evd_text unit) {
     return group->type == type && evd_text_equal(group->outcome, subject.outcome) &&
-           evd_text_equal(group->time, subject.time);
+           evd_text_equal(group->time, subject.time) && evd_text_equal_ignoring_case(group->unit, unit);
 }
 
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
-                             struct evd_result_subject subject, struct evd_arena *arena) {
+                             struct evd_result_subject subject, struct evd_text unit, struct evd_arena *arena) {
     size_t at = 0;
     subject.outcome = evd_text_cut(subject.outcome, EVD_LIMIT_NAME_BYTES);
     subject.time = evd_text_cut(subject.time, EVD_LIMIT_NAME_BYTES);
-    while (at < groups->count && !is_group_of(groups->items[at], type, subject))
+    unit = evd_text_cut(unit, EVD_LIMIT_NAME_BYTES);
+    while (at < groups->count && !is_group_of(groups->items[at], type, subject, unit))
         at++;
     if (at == EVD_MOST_ANALYSIS_GROUPS) return;
     if (at == groups->count) {
-        const struct evd_analysis_group first = {
-            .outcome = evd_text_copy(arena, subject.outcome), .time = evd_text_copy(arena, subject.time), .type = type};
+        const struct evd_analysis_group first = {.outcome = evd_text_copy(arena, subject.outcome),
+                                                 .time = evd_text_copy(arena, subject.time),
+                                                 .unit = evd_text_copy(arena, unit),
+                                                 .type = type};
         groups->items[groups->count++] = evd_arena_copy(arena, &first, sizeof first);
     }
     struct evd_analysis_group *group = groups->items[at];

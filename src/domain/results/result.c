@@ -192,6 +192,12 @@ bool evd_result_is_ratio(const struct evd_result *result) {
            evd_text_equal(type, EVD_TEXT("HR")) || evd_text_equal(type, EVD_TEXT("IRR"));
 }
 
+struct evd_text evd_result_effect_unit(const struct evd_result *result) {
+    bool has_unit = result->type == EVD_RESULT_CONTINUOUS || result->type == EVD_RESULT_INCIDENCE ||
+                    evd_text_equal(evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE), EVD_TEXT("MD"));
+    return has_unit ? evd_result_reported(result, EVD_MEASURE_SCALE) : EVD_TEXT("");
+}
+
 static struct numbers numbers_of(const struct evd_result *result, struct evd_arena *arena) {
     struct numbers numbers = {.is_ratio = evd_result_is_ratio(result)};
     for (enum evd_measure measure = EVD_MEASURE_ARM; measure < EVD_END_OF_measure; measure++) {

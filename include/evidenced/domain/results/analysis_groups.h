@@ -1,7 +1,8 @@
 /*
- * A form's results by outcome and time, as they are pooled. Pure.
+ * A form's results by outcome, time and unit, as they are pooled. Pure.
  *
- * Two groups of one type that share no study may be one under two names, such as "Death" and "Mortality".
+ * Two groups of one type that share no study may be one under two names, such as "Death" and "Mortality",
+ * or in two units, such as days and weeks.
  */
 #ifndef EVIDENCED_DOMAIN_ANALYSIS_GROUPS_H
 #define EVIDENCED_DOMAIN_ANALYSIS_GROUPS_H
@@ -12,6 +13,7 @@ enum { EVD_MOST_ANALYSIS_GROUPS = 256 }; /* later ones are not compared */
 
 struct evd_analysis_group {
     struct evd_text outcome, time;
+    struct evd_text unit; /* empty where the effect size has none */
     enum evd_result_type type;
     evd_uuid last_study;
     size_t study_count;
@@ -24,9 +26,12 @@ struct evd_analysis_groups {
     size_t count;
 };
 
-/** A study's results must be added one after another. Names are compared exactly, and copied to the arena. */
+/**
+ * A study's results must be added one after another. Outcomes and times are compared exactly, and units ignoring case,
+ * as in analysis.R. All are copied to the arena.
+ */
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
-                             struct evd_result_subject subject, struct evd_arena *arena);
+                             struct evd_result_subject subject, struct evd_text unit, struct evd_arena *arena);
 
 /** Is there a group of the same type that has none of this one's studies? */
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at);

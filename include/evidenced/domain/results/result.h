@@ -65,6 +65,9 @@ struct evd_text evd_result_reported(const struct evd_result *result, enum evd_me
 /** Is it an estimate of a ratio? */
 bool evd_result_is_ratio(const struct evd_result *result);
 
+/** The unit of a mean difference or of a single group's rate. Empty for other results, whose effect sizes have none. */
+struct evd_text evd_result_effect_unit(const struct evd_result *result);
+
 /** Returns why the result cannot be used. Otherwise sets its derived members, in the arena. */
 enum evd_omission_reason evd_result_derive(struct evd_result *result, struct evd_arena *arena);
 

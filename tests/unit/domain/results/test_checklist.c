@@ -122,7 +122,8 @@ START_TEST(groups_of_one_type_without_a_common_study_may_be_one) {
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         const struct evd_result_subject subject = {.outcome = evd_text_from(steps[i].outcome),
                                                    .time = evd_text_from(steps[i].time)};
-        evd_analysis_groups_add(&groups, (evd_uuid){{steps[i].study}}, steps[i].type, subject, &memory);
+        evd_analysis_groups_add(&groups, (evd_uuid){{steps[i].study}}, steps[i].type, subject, evd_text_from(""),
+                                &memory);
         ck_assert_int_eq(evd_analysis_group_may_be_split(&groups, 0), steps[i].is_first_split);
     }
     evd_arena_done(&memory);
