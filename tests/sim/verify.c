@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-enum { VERIFY_ARENA_BYTES = 16 * 1024 * 1024 };
+enum { VERIFY_ARENA_BYTES = 16 * 1024 * 1024, MOST_SMALL_PIECES = 1000 };
 
 struct verifying {
     struct sim_host *host;
@@ -74,8 +74,10 @@ void sim_verify(struct sim *sim, size_t page, unsigned steps) {
     evd_arena_init(&arena, VERIFY_ARENA_BYTES);
     evd_arena_init(&call.attempt_arena, VERIFY_ARENA_BYTES);
     bool more = verifying.host->runtime != NULL;
-    for (bool first = true; more; first = false) {
-        if (!run_piece(&verifying, &call, first)) break;
+    for (unsigned pieces = 0; more; pieces++) {
+        /* A busy world writes records faster than small pieces read them. */
+        if (pieces == MOST_SMALL_PIECES) call.page.limit = EVD_LIMIT_PAGE_DEFAULT;
+        if (!run_piece(&verifying, &call, pieces == 0)) break;
         look_for_findings(sim, &call);
         for (unsigned i = 0; i < steps && !sim->failed; i++) {
             sim->step++;
