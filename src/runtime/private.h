@@ -99,6 +99,7 @@ struct evd_writes {
     size_t count, capacity;
     bool copies; /* records of a dump, which may refer to those of a later block */
     bool erases; /* a deleted project, append-only records included */
+    bool raises_revision;
 };
 
 /** Begin reading through txn; leaves by jumping to escape. */

@@ -10,7 +10,8 @@ static size_t bucket_of(evd_uuid project) {
     return ((size_t)project.bytes[14] << 8U | project.bytes[15]) % EVD_REVISION_BUCKETS;
 }
 
-/* No cached result depends on these. Most are written while people merely type or look at pages. */
+/* No cached result depends on these, unless the command says so. Most are written while people merely type or look at
+ * pages. */
 static bool is_ignored(evd_collection in) {
     return in >= EVD_COLLECTION_OUTSIDE || in == EVD_IN_COMMAND_LEDGER || in == EVD_IN_STREAM_TICKETS ||
            in == EVD_IN_SESSION_DRAFT || in == EVD_IN_INBOX_ITEM || in == EVD_IN_PENDING_PROGRESS ||
@@ -23,7 +24,7 @@ static struct evd_commit_counter *counter_of_writes(const struct evd_call *call)
     for (size_t i = 0; i < call->writes->count; i++) {
         const struct evd_key *key = &call->writes->items[i].key;
         if (key->in == EVD_IN_PERSON) return &revisions->shared; /* the checks compare names */
-        if (is_ignored(key->in)) continue;
+        if (is_ignored(key->in) && !call->writes->raises_revision) continue;
         if (!evd_uuid_equal(key->project, call->ids.project)) return &revisions->shared;
         counter = &revisions->projects[bucket_of(key->project)];
     }

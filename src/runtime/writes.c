@@ -73,6 +73,10 @@ void evd_writes_copy(struct evd_call *call, evd_collection in, evd_uuid id, stru
     *add(call) = (struct evd_write){.kind = EVD_INSERT, .key = key, .after = image, .was_read = true};
 }
 
+void evd_writes_raise_revision(struct evd_call *call) {
+    call->writes->raises_revision = true;
+}
+
 size_t evd_writes_erase(struct evd_call *call, evd_collection in, size_t limit, evd_uuid *after) {
     assert(in < EVD_COLLECTION_OUTSIDE && evd_reader_has(call, EVD_IN_PROJECT_DELETION, call->ids.project));
     const struct evd_range range = {.index = &(struct evd_index){.on = in},

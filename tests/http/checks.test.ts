@@ -1,5 +1,6 @@
 // The checks before publishing.
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Schemas } from './support/caller.js';
@@ -7,7 +8,7 @@ import { Chain } from './support/chain.js';
 import { Daemon } from './support/daemon.js';
 import { Extraction } from './support/extraction.js';
 import { importCsv } from './support/flow.js';
-import { approve, choose, reconcile } from './support/gold.js';
+import { approve, choose, reconcile, start } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { find, paper, read } from './support/merging.js';
 import { closeScreening, ranked } from './support/ranking.js';
@@ -57,6 +58,35 @@ test('doubtful gold is found, and an acceptance lasts until the facts change', a
   await body(admin.post(`${review.path}/checks/reopen`, { findingId }));
   await admin.refused('NotFound', 'POST', `${review.path}/checks/reopen`, { body: { findingId } });
   await verified(review);
+});
+
+test('a correction is a finding until it is handed in or discarded', async () => {
+  const made = await Extraction.done(daemon, 2), { review, pair: [ada] } = made, { admin } = review, reconciler = await review.member('reconciler');
+  const details = async (caller = admin) => (await checks(review, caller)).findings.map(({ detail }) => detail);
+  await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
+  await approve(review);
+  assert.deepEqual(await open(review), []);
+
+  const session = `${made.task(0)}/session`, saved = await body(ada.get(session)), holder = randomUUID();
+  const answers = [{ question: 'n', value: 44, baseRevision: saved.answers.find(({ question }: { question: string }) => question === 'n').revision }];
+  const draft = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, holder, writeSeq: 1, content: { answers } };
+  const { etag } = await body(ada.ask('PUT', `${session}/draft`, { headers: { 'if-match': `"${(await body(ada.get(`${session}/draft`))).etag}"` }, body: draft }));
+  assert.deepEqual(await open(review), ['unfinishedCorrection 0']);
+  assert.deepEqual(await details(), ['Ada changed a completed form, and has not chosen Complete or Discard.']);
+  assert.match((await details(reconciler)).join(), /^A reviewer changed/);
+  await body(ada.post(`${session}/save`, { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, draft: { etag, holder, writeSeq: 1 }, answers }));
+  assert.deepEqual((await open(review)).filter(each => !each.startsWith('goldDiffers')), ['goldOutdated 0']);
+
+  const task = `${made.task(1)}/task`, resolution = choose({ n: 40 }), ofSecond = async () => (await open(review)).filter(each => each.endsWith(' 1'));
+  const { generation, draftEtag, baseVersion } = (await start(reconciler, made.task(1))).bases;
+  assert.deepEqual(await ofSecond(), []);
+  await body(reconciler.ask('PUT', `${task}/draft`, { body: { generation, draftEtag, baseVersion, resolution } }));
+  await body(reconciler.post(`${task}/release`, { generation }));
+  assert.deepEqual(await ofSecond(), ['unfinishedCorrection 1']);
+  await body(reconciler.post(`${task}/save`, { ...(await start(reconciler, made.task(1))).bases, resolution }));
+  assert.deepEqual(await ofSecond(), ['unfinishedCorrection 1']);
+  await reconcile(reconciler, made.task(1), resolution);
+  assert.deepEqual(await ofSecond(), ['goldDiffers 1']);
 });
 
 test('screening is checked without showing a blinded caller any vote', async () => {

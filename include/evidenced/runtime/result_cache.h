@@ -16,7 +16,7 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes);
 
 /**
- * A number for the state of the project that a view's snapshot shows. It ignores drafts, notices and statistics.
+ * A number for the state of the project that a view's snapshot shows. It ignores first drafts, notices and statistics.
  * 0 if the project may have changed since, beside other daemons, inside a reader scope, and for commands that write.
  */
 uint64_t evd_call_revision(const struct evd_call *call);

@@ -34,6 +34,9 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
  */
 void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor);
 
+/** End the project's cached results, although the attempt writes only records that they usually ignore. */
+void evd_writes_raise_revision(struct evd_call *call);
+
 /** For a guard that many commands share: end the attempt with this refusal, and discard its writes. */
 _Noreturn void evd_writes_refuse(struct evd_call *call, struct evd_outcome refusal);
 

@@ -309,6 +309,7 @@ static void autosave_derive(struct evd_call *call) {
     } else {
         EVD_REPLACE_RECORD(call, session_draft, draft);
     }
+    if (!evd_uuid_is_nil(draft->base_version)) evd_writes_raise_revision(call); /* the checks list corrections */
     evd_autosave_receipt(call, draft);
 }
 

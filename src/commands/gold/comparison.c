@@ -9,10 +9,6 @@
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/shared_answers.h"
 
-evd_uuid evd_reconciliation_draft_id(const struct evd_call *call) {
-    return evd_made_id("reconciliationDraft", evd_task_id(call->ids.study, call->ids.form), call->caller, 0);
-}
-
 evd_uuid evd_refused_resolution_id(const struct evd_call *call, bool of_autosave) {
     return evd_made_id("refusedResolution", evd_task_id(call->ids.study, call->ids.form), call->caller, of_autosave);
 }
@@ -46,7 +42,8 @@ static void comparison_read(struct evd_call *call) {
     struct comparing *state = EVD_CALL_STATE(call, comparing);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     EVD_WANT(call, FORM, call->ids.form, &state->form);
-    EVD_WANT(call, RECONCILIATION_DRAFT, evd_reconciliation_draft_id(call), &state->draft);
+    EVD_WANT(call, RECONCILIATION_DRAFT, evd_reconciliation_draft_id(call->ids.study, call->ids.form, call->caller),
+             &state->draft);
     EVD_WANT(call, RECONCILIATION_DRAFT, evd_refused_resolution_id(call, true), &state->refused_autosave);
     EVD_WANT(call, RECONCILIATION_DRAFT, evd_refused_resolution_id(call, false), &state->refused_save);
     evd_reader_fetch(call);

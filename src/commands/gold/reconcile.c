@@ -22,7 +22,8 @@ static evd_uuid copy_id(const struct evd_call *call) {
 
 static void draft_read(struct evd_call *call) {
     struct reconciling *state = EVD_CALL_STATE(call, reconciling);
-    const struct evd_reconciliation_draft *stored, fresh = {.base.id = evd_reconciliation_draft_id(call)};
+    const struct evd_reconciliation_draft *stored,
+        fresh = {.base.id = evd_reconciliation_draft_id(call->ids.study, call->ids.form, call->caller)};
     EVD_WANT(call, RECONCILIATION_DRAFT, fresh.base.id, &stored);
     EVD_WANT(call, RECONCILIATION_DRAFT, copy_id(call), &state->copy);
     state->read = evd_task_read(call);

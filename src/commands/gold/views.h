@@ -12,9 +12,6 @@
 #define EVD_TASKS_PATH "/v1/projects/{project}/forms/{form}"
 #define EVD_TASK_PATH  "/v1/projects/{project}/studies/{study}/forms/{form}"
 
-/** The key of the caller's draft of the task that the path names. */
-evd_uuid evd_reconciliation_draft_id(const struct evd_call *call);
-
 /** The key of the copy of the caller's last refused autosave, or else of their last refused Save or Complete. */
 evd_uuid evd_refused_resolution_id(const struct evd_call *call, bool of_autosave);
 

@@ -13,6 +13,10 @@ evd_uuid evd_task_id(evd_uuid study, evd_uuid form) {
     return evd_made_id("task", study, form, 0);
 }
 
+evd_uuid evd_reconciliation_draft_id(evd_uuid study, evd_uuid form, evd_uuid reconciler) {
+    return evd_made_id("reconciliationDraft", evd_task_id(study, form), reconciler, 0);
+}
+
 const struct evd_gold_task *evd_task_find(const struct evd_study *study, evd_uuid form) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     for (size_t i = 0; i < summary->tasks.count; i++)

@@ -10,6 +10,8 @@ enum { EVD_EDITOR_LEASE_MS = 15 * 60000 };
 /** The key of the task's queue entry and gold head. */
 evd_uuid evd_task_id(evd_uuid study, evd_uuid form);
 
+evd_uuid evd_reconciliation_draft_id(evd_uuid study, evd_uuid form, evd_uuid reconciler);
+
 /** The stored task, or an empty one whose form is nil. */
 const struct evd_gold_task *evd_task_find(const struct evd_study *study, evd_uuid form);
 
