@@ -1,5 +1,6 @@
 // Outcome tables, from the reviewers' keys to the effect table.
 import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
 import { upload } from '../http/support/full_texts.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, picture, question, sees } from './browser.js';
@@ -66,6 +67,28 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   await sees(study, '12 weeks');
   assert.equal((await study.getByRole('table', { name: 'Pain' }).getByRole('cell').allInnerTexts()).join(' '), '12.1 3.4 44 15.2 3.9 41 9.5 2.8 38 14.7 4.1 39');
   await audit(study, 'table-final');
+});
+
+story('one click hands in the numbers that were typed last', async () => {
+  const { ada, ben, show, effects } = await trial(PAIN);
+  async function typeAndSubmit(page: Page, text: string, name: 'Complete' | 'Publish') {
+    // With room below it, the bar grows downwards when it reports the fill.
+    await page.setViewportSize({ ...LAPTOP, height: 1600 });
+    await cell(page, 'Pain, 12 weeks, Placebo: Mean').fill(text);
+    const button = (await page.getByRole('button', { name }).boundingBox())!;
+    await Promise.all([page.waitForResponse(response => response.url().endsWith('/complete') && response.ok(), { timeout: 10_000 }),
+      page.mouse.click(button.x + 10, button.y + 10, { delay: 100 })]);
+  }
+  for (const person of [ada, ben]) {
+    const page = await show(person, 'extract');
+    await page.getByRole('radio', { name: 'Parallel groups' }).check();
+    await nameArms(page, 'Aspirin', 'Placebo');
+    await page.getByRole('checkbox', { name: 'Pain' }).check();
+    await cell(page, 'Pain, 4 weeks, Aspirin: Mean').pressSequentially(RESULTS.flat().join('\n'));
+    await typeAndSubmit(page, '20.5 (6.5) 30', 'Complete');
+  }
+  await typeAndSubmit(await show(ada, 'reconcile'), '21.5 (7.5)', 'Publish');
+  assert.equal((await effects('m2i', 'sd2i', 'n2i'))[1], '21.5|7.5|30');
 });
 
 story('pasted cells stay apart, and a paste can be undone', async () => {

@@ -2,6 +2,7 @@
 import { Reconciliation, type Schemas } from '@evidenced/client';
 import { ok, problemOf, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { FormToolbar } from '../extraction/form-toolbar';
 import { draftsClosed, holdDraft } from '../extraction/hold-draft';
 import { Questions, SubmitError } from '../extraction/questions';
 import { SaveStatus } from '../extraction/save-status';
@@ -118,7 +119,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
       )}
       <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
       <RequestReview candidates={candidates} onRequest={requestReview} />
-      <div class="card row toolbar">
+      <FormToolbar>
         {!action.busy && <CellTools form={form} />}
         {problemOf(action.error ?? autosave.error, 'StaleBase') ? null : action.error ? (
           <SubmitError error={action.error} tree={tree} />
@@ -153,7 +154,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
             Publish
           </Button>
         </div>
-      </div>
+      </FormToolbar>
     </div>
   );
 }

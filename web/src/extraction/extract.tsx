@@ -3,6 +3,7 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { FormToolbar } from './form-toolbar';
 import { draftsClosed, holdDraft } from './hold-draft';
 import { Questions, SubmitError } from './questions';
 import { SaveStatus } from './save-status';
@@ -87,7 +88,7 @@ function Editor({
       <ConflictCopies {...shared} />
       <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
       <LeftoverAnswers {...shared} />
-      <div class="card row toolbar">
+      <FormToolbar>
         {canEdit && <CellTools form={form} />}
         <DraftWarnings {...shared} />
         <SubmitError error={action.error} tree={tree} />
@@ -134,7 +135,7 @@ function Editor({
         >
           Complete
         </Button>
-      </div>
+      </FormToolbar>
     </div>
   );
 }
