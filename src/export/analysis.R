@@ -5,6 +5,7 @@
 #
 # This is a starting point: adapt it to your protocol, and read left-out.csv first.
 # Results that cannot be pooled as they are get a note, under the plot and in pooled.csv.
+# So do the included studies in left-out.csv, if that file is beside effects.csv.
 
 suppressPackageStartupMessages(library(metafor))
 
@@ -24,6 +25,22 @@ read_effects <- function(path) {
                 proportion = "PLO", incidence = "IRLN", correlation = "ZCOR", diagnostic = "DOR")
   d$measure <- ifelse(d$type == "estimate", d$measure, measures[d$type])
   d
+}
+
+# What the effect table lacks of the included studies. A table with another name may be from another export.
+read_left_out <- function(effects_path) {
+  path <- file.path(dirname(effects_path), "left-out.csv")
+  if (basename(effects_path) != "effects.csv" || !file.exists(path)) return(NULL)
+  d <- read.csv(path, colClasses = "character", encoding = "UTF-8", na.strings = NULL, check.names = FALSE)
+  names(d)[1] <- "study"
+  d[!d$reason %in% c("notIncluded", "removed", "linked", "noJudgement"), ]
+}
+
+# A row without an outcome or a time concerns all of them.
+left_out_note <- function(left_out, outcome, time) {
+  concerns <- function(names, name) tolower(names) %in% c("", tolower(name))
+  studies <- unique(left_out$study[concerns(left_out$outcome, outcome) & concerns(left_out$time, time)])
+  if (length(studies) > 0) paste("Results are missing (see left-out.csv):", joined(studies))
 }
 
 # The effect and its variance for one row. A shared control is divided among its comparisons
@@ -104,12 +121,13 @@ reported_otherwise <- function(d, effects) {
 }
 
 # One plot, and its line of pooled.csv. The estimate is on the scale of the model: for a ratio, its logarithm.
-analyse <- function(d, effects) {
+analyse <- function(d, effects, left_out) {
   d <- without_repeats(d)
   several <- d$study %in% d$study[duplicated(d$study)]
   d$label <- ifelse(several, apply(d[c("study", "treatment", "subgroup")], 1, joined), d$study)
   notes <- c(if (all(c("lower", "higher") %in% d$better)) "The directions of benefit differ: align the signs first",
              if (any(d$pooled)) reported_otherwise(d, effects),
+             left_out_note(left_out, d$outcome[1], d$time[1]),
              paste0(d$label, ": ", d$note)[d$note != ""])
   scale <- switch(d$measure[1], RR = , OR = , HR = , IRR = , DOR = , IRLN = "log", PLO = "logit", ZCOR = "Fisher z", "")
   line <- data.frame(d[1, c("outcome", "time", "measure", "variant")], k = 0, scale, estimate = NA, ci.lb = NA,
@@ -124,7 +142,8 @@ analyse <- function(d, effects) {
   line
 }
 
-effects <- with_effects(read_effects(c(commandArgs(trailingOnly = TRUE), "effects.csv")[1]))
+path <- c(commandArgs(trailingOnly = TRUE), "effects.csv")[1]
+effects <- with_effects(read_effects(path))
 # Differences need one unit. Standardised ones must not mix changes with final scores (section 10.5.2).
 effects$variant <- ifelse(effects$measure %in% c("MD", "IRLN"), effects$unit,
                           ifelse(effects$measure == "SMD" & effects$score == "change", "change", ""))
@@ -132,7 +151,7 @@ groups <- split(effects, with(effects, paste(outcome, time, measure, tolower(var
 
 device <- if (capabilities("cairo")) cairo_pdf else pdf
 device("forest-plots.pdf", width = 9, height = min(100, 5 + 0.2 * max(sapply(groups, nrow))), onefile = TRUE)
-pooled <- do.call(rbind, unname(lapply(groups, analyse, effects)))
+pooled <- do.call(rbind, unname(lapply(groups, analyse, effects, read_left_out(path))))
 invisible(dev.off())
 write.csv(pooled, "pooled.csv", row.names = FALSE, na = "")
 print(pooled, row.names = FALSE, digits = 4)

@@ -30,11 +30,12 @@ async function extract(studies: (() => Tree)[], asked = OUTCOMES.definition.ques
 }
 
 /** Runs the served script, and returns its pooled.csv. */
-async function analysed(review: Review, edit = (script: string) => script): Promise<string> {
+async function analysed(review: Review, edit = (script: string) => script, withLeftOut = true): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), 'evidenced-analysis-'));
   try {
     writeFileSync(join(cwd, 'analysis.R'), edit(await exported(review, 'analysis.R')));
     writeFileSync(join(cwd, 'effects.csv'), `\ufeff${await exported(review, 'effects.csv')}`);
+    if (withLeftOut) writeFileSync(join(cwd, 'left-out.csv'), `\ufeff${await exported(review, 'left-out.csv')}`);
     execFileSync('Rscript', ['analysis.R'], { cwd });
     assert.ok(statSync(join(cwd, 'forest-plots.pdf')).size > 2000);
     return readFileSync(join(cwd, 'pooled.csv'), 'utf8');
@@ -115,6 +116,16 @@ test('a unit in capitals is pooled with the others, and a study in another unit 
   const review = await extract(tables.map(table => () => outcomeTables([table])));
   assert.equal(cells(await analysed(review), 'variant', 'k', 'estimate', 'notes').find(line => line.startsWith('days')),
     'days|2|-2|Reported in another way, and not included: S2 n.d. (MD, weeks), S3 n.d. (median)');
+});
+
+test('analysis.R names the included studies that a pooled result lacks', { skip }, async () => {
+  const counts = { events: 5, participants: 20 }, table = (outcome: string, treated = counts): OutcomeTable => [{ outcome, format: 'events' }, treated, counts];
+  const whole = () => outcomeTables([table('Death'), table('Falls')]);
+  const review = await extract([whole, () => outcomeTables([table('Death'), table('Falls', { events: 50, participants: 20 })])]);
+  await review.addStudies([{ customId: 'S2' }]);
+  const note = 'Results are missing (see left-out.csv):';
+  assert.deepEqual(cells(await analysed(review), 'outcome', 'k', 'notes'), [`Death|2|${note} S2 n.d.`, `Falls|1|${note} S1 n.d., S2 n.d.`]);
+  assert.deepEqual(cells(await analysed(review, undefined, false), 'k', 'notes'), ['2|', '1|']);
 });
 
 test('an estimate of the control against the treatment is left out, not pooled with the wrong sign', async () => {
