@@ -55,6 +55,10 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await audit(page, 'paper');
   const files = await paper(), file = (name: string) => files[Object.keys(files).find(path => path.endsWith(name))!]!;
   assert.match(strFromU8(file('README.txt')), /2 open findings.*72 is not in.*Accepted: .*Baker 2020.*Reason: For a sensitivity/s);
+  const { name } = await body(review.admin.get(`${review.path}/forms/${review.form}`));
+  const { findings } = await body(review.admin.get(`${review.path}/checks`));
+  const { title, effect } = findings.find(({ kind }: { kind: string }) => kind === 'notInQuote');
+  assert.ok(strFromU8(file('README.txt')).includes(`OPEN: ${title} (${name})\n  ${effect}\n  Møller 2020`), 'with its form and its effect');
   assert.deepEqual(cells(strFromU8(file('for-R/effects.csv')), 'study', 'ai'), ['Baker 2020|27', 'Møller 2020|72']);
   assert.match(strFromU8(unzipSync(file('effects.xlsx'))['xl/worksheets/sheet1.xml']!), /Møller 2020.*<v>72<\/v>/);
   const png = Buffer.from(file('prisma.png'));

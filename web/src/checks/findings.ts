@@ -43,10 +43,14 @@ export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string)
   }
 }
 
-function linesOf({ title, detail, studies, studyCount, accepted }: Finding): string {
+type Named = { id: string; name: string };
+
+function linesOf({ title, effect, detail, studies, studyCount, accepted, ...ids }: Finding, named: Named[]): string {
+  const where = named.find(({ id }) => id === (ids.formId ?? ids.stageId));
   const more = studyCount > studies.length ? ` and ${studyCount - studies.length} more` : '';
   return [
-    `${accepted ? 'Accepted' : 'OPEN'}: ${title}`,
+    `${accepted ? 'Accepted' : 'OPEN'}: ${title}${where ? ` (${where.name})` : ''}`,
+    effect,
     studies.map(({ label }) => label).join(', ') + more,
     detail,
     accepted && `Reason: ${accepted.reason}`,
@@ -55,5 +59,8 @@ function linesOf({ title, detail, studies, studyCount, accepted }: Finding): str
     .join('\n  ');
 }
 
-export const checksText = ({ open, findings }: Schemas['ReviewChecks']): string =>
-  [`Checks before publishing: ${count(open, 'open finding')}.`, ...findings.map(linesOf)].join('\n\n');
+/** `named` has the project's forms and stages. */
+export const checksText = ({ open, findings }: Schemas['ReviewChecks'], named: Named[]): string =>
+  [`Checks before publishing: ${count(open, 'open finding')}.`, ...findings.map((each) => linesOf(each, named))].join(
+    '\n\n',
+  );

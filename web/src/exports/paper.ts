@@ -50,7 +50,8 @@ export async function paperZip(api: ProjectApi, { previous, day, onProgress }: O
       notes.push(`${path} is left out: it did not exist yet on that day.`);
     }
   }
-  notes.push(checks ? checksText(checks) : 'The checks before publishing do not cover an earlier day.');
+  if (checks) notes.push(checksText(checks, [...(await api.all('/forms', {})), ...(await api.all('/stages', {}))]));
+  else notes.push('The checks before publishing do not cover an earlier day.');
   await add('README.txt', new Blob(['\uFEFF', notes.join('\n\n'), '\n']));
   return new Blob([zipSync(contents) as Uint8Array<ArrayBuffer>], { type: 'application/zip' });
 }
