@@ -6,6 +6,8 @@
 
 enum { SHOWN_ERRORS = 50 };
 
+#define SERVICE_HINT "For the systemd service: sudo -u evidenced EVIDENCED_DATA=/var/lib/evidenced evidencectl ..."
+
 static struct evd_ctl_verdict verdict(enum evd_ctl_exit exit, bool may_again) {
     return (struct evd_ctl_verdict){.exit = exit, .may_again = may_again};
 }
@@ -98,6 +100,7 @@ static void tell_trouble(struct evd_ctl *ctl, const struct evd_ctl_call *call, c
         evd_ctl_add(ctl, is_control
                              ? "Is evidenced running as this user? Set its socket with --control, or use --server."
                              : "Is --server right, and is the server up?");
+        if (is_control) evd_ctl_add(ctl, SERVICE_HINT);
         break;
     case EVD_CTL_BROKEN:
         evd_ctl_complain(ctl, "The connection to %s broke: %s.", ctl->place, answer->why);
@@ -152,6 +155,12 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
         evd_ctl_add(ctl, "Use --server with the token of a member who has the required role.");
 }
 
+/* No token is sent there, so the daemon has refused the caller's user id. */
+static void tell_wrong_user(struct evd_ctl *ctl) {
+    evd_ctl_complain(ctl, "Unauthenticated: %s serves only the daemon's own user.", ctl->place);
+    evd_ctl_add(ctl, SERVICE_HINT);
+}
+
 static void tell_not_found(struct evd_ctl *ctl, const struct evd_ctl_answer *answer) {
     evd_ctl_complain(ctl, "%s", evd_ctl_why(ctl, answer));
     if (answer->status == 401)
@@ -168,7 +177,12 @@ static void tell_answer(struct evd_ctl *ctl, const struct evd_ctl_answer *answer
     switch (exit) {
     case EVD_CTL_UNAVAILABLE: tell_unavailable(ctl, answer); break;
     case EVD_CTL_REFUSED: tell_refused(ctl, answer); break;
-    case EVD_CTL_NOT_FOUND: tell_not_found(ctl, answer); break;
+    case EVD_CTL_NOT_FOUND:
+        if (answer->status == 401 && evd_ctl_target_is_control(ctl))
+            tell_wrong_user(ctl);
+        else
+            tell_not_found(ctl, answer);
+        break;
     case EVD_CTL_DONE:
     case EVD_CTL_FAILED:
     case EVD_CTL_MISUSED:

@@ -183,6 +183,21 @@ START_TEST(what_is_final_is_not_asked_again) {
 }
 END_TEST
 
+START_TEST(another_user_at_the_control_socket_is_told_how_to_run_it) {
+    static const struct stub_answer refusal = {
+        .status = 401, .body = "{\"outcome\":\"Unauthenticated\",\"detail\":\"A token.\",\"retryable\":false}"};
+    directory = evd_test_directory();
+    stub_open(&stub, path_of("control.sock"), &refusal, 1);
+    ctl = (struct evd_program){.name = "evidencectl", .directory = directory};
+    ck_assert_int_eq(evd_program_run(&ctl, "project list --control control.sock"), 4);
+    ck_assert_msg(evd_program_said(&ctl, "sudo -u evidenced") && !evd_program_said(&ctl, "token"), "%s", ctl.err);
+    ck_assert_int_eq(evd_program_run(&ctl, "project list --wait 0"), 5);
+    ck_assert_msg(evd_program_said(&ctl, "EVIDENCED_DATA=/var/lib/evidenced"), "%s", ctl.err);
+    stub_close(&stub);
+    stub_done(&stub);
+}
+END_TEST
+
 START_TEST(an_interrupt_ends_the_waiting_and_tells_the_key) {
     SERVE({.status = 429, .headers = "Retry-After: 50\r\n", .body = BUSY("Busy")});
     evd_program_start(&ctl, "project create Interrupted --key " SESSION);
@@ -584,7 +599,7 @@ EVD_TEST_MAIN("evidencectl: bad days", a_busy_service_is_asked_again_under_the_s
               an_unknown_outcome_is_settled_by_the_same_key,
               an_outcome_that_stays_unknown_is_told_with_the_key_to_settle_it,
               a_pause_longer_than_the_wait_is_not_begun, what_is_final_is_not_asked_again,
-              an_interrupt_ends_the_waiting_and_tells_the_key,
+              another_user_at_the_control_socket_is_told_how_to_run_it, an_interrupt_ends_the_waiting_and_tells_the_key,
               no_proxy_of_the_environment_sees_the_token_of_a_plain_connection, a_list_is_followed_to_its_end,
               a_list_that_goes_round_in_circles_is_left, what_the_service_says_cannot_steer_the_terminal,
               an_import_is_sent_whole_again_and_followed_until_it_has_ended,
