@@ -59,14 +59,17 @@ static void check_candidates(struct evd_call *call, struct evd_checks *checks, c
     for (size_t i = 0; i < found.count; i++) {
         const struct evd_question *question = found.items[i].question;
         struct evd_text final = value_text(question, &found.items[i].gold->value, arena),
-                        agreed = value_text(question, found.items[i].agreed, arena);
+                        agreed = value_text(question, found.items[i].agreed, arena),
+                        place = shortened(found.items[i].place, arena);
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_GOLD_DIFFERS,
                                               .form = head->form,
                                               .study = head->study,
                                               .facts = facts_of(found.items[i].gold)};
-        observed.detail = evd_text_print(
-            arena, EVD_TEXT_FMT ": the final answer is “" EVD_TEXT_FMT "”, but every reviewer says “" EVD_TEXT_FMT "”.",
-            EVD_TEXT_ARG(question->label), EVD_TEXT_ARG(final), EVD_TEXT_ARG(agreed));
+        observed.detail = evd_text_print(arena,
+                                         EVD_TEXT_FMT EVD_TEXT_FMT ": the final answer is “" EVD_TEXT_FMT
+                                                                   "”, but every reviewer says “" EVD_TEXT_FMT "”.",
+                                         EVD_TEXT_ARG(question->label), EVD_TEXT_ARG(place), EVD_TEXT_ARG(final),
+                                         EVD_TEXT_ARG(agreed));
         evd_checklist_add_fact(&observed.facts, evd_dataset_value_text(found.items[i].agreed, arena));
         evd_checks_note(checks, observed);
     }

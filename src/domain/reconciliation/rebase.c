@@ -229,6 +229,23 @@ void evd_resolution_realign(const struct evd_based_resolution *stored, struct ev
     next->basis.stale = rebase.result.basis.stale;
 }
 
+static struct evd_text place_of(const struct evd_comparison *comparison, const struct evd_answer *answer,
+                                struct evd_arena *arena) {
+    struct evd_text place = EVD_TEXT("");
+    for (size_t depth = answer->path_count; depth > 0; depth--) {
+        const struct evd_path_step *step = &answer->path[depth - 1];
+        const struct evd_compared *row =
+            evd_comparison_find(comparison, evd_answer_context(step->question, answer->path, depth));
+        if (row == NULL) continue;
+        struct evd_text name = row->question->kind.value == EVD_QUESTION_UNIT ? row->first->value->text : step->element;
+        for (size_t i = 0; i < row->question->options.count; i++)
+            if (evd_text_equal(row->question->options.items[i].id, step->element))
+                name = row->question->options.items[i].label;
+        place = evd_text_print(arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT, EVD_TEXT_ARG(place), EVD_TEXT_ARG(name));
+    }
+    return place;
+}
+
 struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *gold,
                                                   const struct evd_resolution *resolution,
                                                   struct evd_comparison *before, struct evd_comparison *after,
@@ -240,8 +257,10 @@ struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *go
         struct moved moved = move_answer(&rebase, evd_candidate_answer(after, gold, i, arena));
         const struct evd_compared *row = moved.row;
         if (row != NULL && row->agreed && !evd_values_agree(row->question, row->value, &moved.value, arena))
-            found.items[found.count++] =
-                (struct evd_contradiction){.question = row->question, .gold = gold->revisions[i], .agreed = row->value};
+            found.items[found.count++] = (struct evd_contradiction){.question = row->question,
+                                                                    .gold = gold->revisions[i],
+                                                                    .agreed = row->value,
+                                                                    .place = place_of(after, row->first, arena)};
     }
     return found;
 }

@@ -219,6 +219,7 @@ START_TEST(gold_is_contradicted_also_in_a_renamed_instance) {
     struct evd_contradictions found = evd_gold_contradictions(&gold, NULL, &before, &after, &arena);
     ck_assert_uint_eq(found.count, 1);
     ck_assert_int_eq(found.items[0].agreed->integer, 44);
+    ck_assert_str_eq(found.items[0].place.bytes, ", Ache");
     end();
 }
 END_TEST
