@@ -26,6 +26,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
     async function correct(n: string) {
       await page.goto(url);
       await cell(page, `Pain, 4 weeks, ${arms[0]}: n`).fill(n);
+      await sees(page, 'Not handed in');
       await submit(page, 'Complete');
     }
     return { actions: await actions(), correct };

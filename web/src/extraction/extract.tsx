@@ -12,7 +12,7 @@ import { useForm } from './use-form';
 import { StudyLink } from '../ui/study-link';
 import { Button } from '../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../ui/hooks';
-import { ErrorNote, Loaded, Note, Page } from '../ui/layout';
+import { Badge, ErrorNote, Loaded, Note, Page } from '../ui/layout';
 import { BesideSource } from '../viewer/beside-source';
 import { holdClaim } from '../work/next';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
@@ -94,7 +94,8 @@ function Editor({
         <SubmitError error={action.error} tree={tree} />
         <ChangedElsewhere {...shared} shown={form.lastRead} />
         <span class="status" role="status">
-          <SaveStatus state={draft.state} idle={savedAs(draft.state)} />
+          <SaveStatus state={draft.state} idle={savedAs(draft.state)} />{' '}
+          {sessionState === 'completed' && changed > 0 && <Badge tone="warn">Not handed in</Badge>}
         </span>
         {!versionId && changed === 0 && !mainReport && (
           <Button
