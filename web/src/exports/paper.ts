@@ -21,7 +21,8 @@ async function listEntries(api: ProjectApi, files: Files, previous?: string): Pr
   const entries = entriesOf('', MANUSCRIPT_DOWNLOADS, { api: files, previous });
   for (const name of ['prisma.svg', 'prisma.csv'] as const)
     entries.push({ path: pathOf('', name), load: () => files.file(`/${name}`, {}, { previous }) });
-  const forms = (await api.all('/forms', {})).filter(({ publishedVersion }) => publishedVersion);
+  const used = new Set((await api.all('/stages', {})).map(({ formId }) => formId));
+  const forms = (await api.all('/forms', {})).filter(({ id, publishedVersion }) => publishedVersion && used.has(id));
   for (const [at, { id, name, publishedVersion }] of forms.entries()) {
     // The number keeps forms of one name apart. Windows allows no full stop at the end.
     const folder = `${at + 1} ${safeName(name)}`.replace(/[. ]+$/, '');
