@@ -142,8 +142,9 @@ static void *run_thread(void *self) {
     while (!ranker->stopping) {
         await_tick(ranker);
         for (struct evd_training **link = &ranker->trainings; *link != NULL && !ranker->stopping;) {
-            if (attend(ranker, *link))
-                link = &(*link)->next;
+            struct evd_training *training = *link;
+            if (attend(ranker, training))
+                link = &training->next;
             else
                 untrack(link);
         }

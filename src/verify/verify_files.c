@@ -83,12 +83,11 @@ static void contents_read(struct evd_call *call, struct evd_verification *verifi
         .index = EVD_INDEX_files_of_content, .equal = &id, .equal_count = 1, .limit = FILE_PAGE};
     const struct evd_study_file *const *files = NULL;
     if (evd_uuid_equal(verification->files.content, id.uuid)) reads->offset = verification->files.hashed_bytes;
-    if (reads->offset == 0) reads->file_count = evd_reader_scan_all(call, scan, &files);
+    size_t count = reads->file_count = reads->offset == 0 ? evd_reader_scan_all(call, scan, &files) : 0;
     if (content->file_count == 0) return;
     reads->piece = evd_file_piece_read(call, content, reads->offset, content->size_bytes);
     bool is_last =
         reads->piece.size_bytes == 0 || reads->offset + (int64_t)reads->piece.size_bytes == content->size_bytes;
-    size_t count = reads->file_count;
     if (is_last && reads->offset > 0) evd_reader_scan(call, &scan, &files, &count);
     if (count > 0) reads->file = files[0];
 }

@@ -108,7 +108,7 @@ static struct evd_search_term *terms_of(struct parser *parser, struct evd_text t
     size_t prefixes = 0, after_prefix = SIZE_MAX;
     for (struct evd_search_word word = {0}; evd_search_word_next(&word, text); link = &(*link)->next) {
         if (word.start == after_prefix) prefixes--; /* the sign is inside a word */
-        bool is_long_enough = first != NULL || word.size_bytes > 1;
+        bool is_long_enough = link != &first || word.size_bytes > 1;
         *link = evd_search_term_new((struct evd_text){word.bytes, word.size_bytes}, parser->source.arena);
         if (++parser->words > EVD_SEARCH_QUERY_WORDS) fail(parser, text, "exceeds the limit of 500 words.");
         check_line_break(parser, text, &word);
