@@ -1,6 +1,7 @@
 #include "evidenced/domain/reconciliation/rebase.h"
 
 #include "domain/reconciliation/pairing.h"
+#include "domain/reconciliation/place.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/sessions/session_size.h"
 
@@ -229,23 +230,6 @@ void evd_resolution_realign(const struct evd_based_resolution *stored, struct ev
     next->basis.stale = rebase.result.basis.stale;
 }
 
-static struct evd_text place_of(const struct evd_comparison *comparison, const struct evd_answer *answer,
-                                struct evd_arena *arena) {
-    struct evd_text place = EVD_TEXT("");
-    for (size_t depth = answer->path_count; depth > 0; depth--) {
-        const struct evd_path_step *step = &answer->path[depth - 1];
-        const struct evd_compared *row =
-            evd_comparison_find(comparison, evd_answer_context(step->question, answer->path, depth));
-        if (row == NULL) continue;
-        struct evd_text name = row->question->kind.value == EVD_QUESTION_UNIT ? row->first->value->text : step->element;
-        for (size_t i = 0; i < row->question->options.count; i++)
-            if (evd_text_equal(row->question->options.items[i].id, step->element))
-                name = row->question->options.items[i].label;
-        place = evd_text_print(arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT, EVD_TEXT_ARG(place), EVD_TEXT_ARG(name));
-    }
-    return place;
-}
-
 struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *gold,
                                                   const struct evd_resolution *resolution,
                                                   struct evd_comparison *before, struct evd_comparison *after,
@@ -260,7 +244,7 @@ struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *go
             found.items[found.count++] = (struct evd_contradiction){.question = row->question,
                                                                     .gold = gold->revisions[i],
                                                                     .agreed = row->value,
-                                                                    .place = place_of(after, row->first, arena)};
+                                                                    .place = evd_compared_place(after, row, arena)};
     }
     return found;
 }

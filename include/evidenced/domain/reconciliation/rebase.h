@@ -35,7 +35,7 @@ struct evd_contradiction {
     const struct evd_question *question;
     const struct evd_annotation_revision *gold;
     const struct evd_answer_value *agreed;
-    struct evd_text place; /* its instances and options from the innermost out, each after a comma */
+    struct evd_text place; /* such as ", Aspirin, 4 weeks, Pain" */
 };
 
 struct evd_contradictions {

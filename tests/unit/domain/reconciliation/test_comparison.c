@@ -209,7 +209,7 @@ START_TEST(an_unpairing_follows_its_reviewer_when_labels_change) {
 END_TEST
 
 START_TEST(gold_is_contradicted_also_in_a_renamed_instance) {
-    static const char renamed[] = "{'outcome=1':'Ache','outcome=1/mean':44}";
+    static const char renamed[] = "{" ARMS "'outcome=1':'Ache','outcome=1/mean':44" IN(1, 2) "}";
     begin();
     struct evd_comparison before = authored("{" PAIN(1, 40) "}", "{" PAIN(1, 44) "}"),
                           after = authored(renamed, renamed);
@@ -219,7 +219,7 @@ START_TEST(gold_is_contradicted_also_in_a_renamed_instance) {
     struct evd_contradictions found = evd_gold_contradictions(&gold, NULL, &before, &after, &arena);
     ck_assert_uint_eq(found.count, 1);
     ck_assert_int_eq(found.items[0].agreed->integer, 44);
-    ck_assert_str_eq(found.items[0].place.bytes, ", Ache");
+    ck_assert_str_eq(found.items[0].place.bytes, ", Drug, Ache");
     end();
 }
 END_TEST
