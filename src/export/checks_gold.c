@@ -36,9 +36,8 @@ struct gold_page {
 static struct evd_text value_text(const struct evd_question *question, const struct evd_answer_value *value,
                                   struct evd_arena *arena) {
     struct evd_text text = evd_dataset_value_text(value, arena);
-    for (size_t i = 0; i < question->options.count; i++)
-        if (evd_text_equal(question->options.items[i].id, text)) return question->options.items[i].label;
-    return shortened(text, arena);
+    const struct evd_question_option *option = evd_question_find_option(question, text);
+    return option != NULL ? option->label : shortened(text, arena);
 }
 
 static void check_candidates(struct evd_call *call, struct evd_checks *checks, const struct evd_workflow *workflow,

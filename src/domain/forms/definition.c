@@ -39,6 +39,12 @@ const struct evd_question *evd_definition_question(const struct evd_definition *
     return at == EVD_NOT_THERE ? NULL : &definition->index.questions[at];
 }
 
+const struct evd_question_option *evd_question_find_option(const struct evd_question *question, struct evd_text id) {
+    for (size_t i = 0; i < question->options.count; i++)
+        if (evd_text_equal(question->options.items[i].id, id)) return &question->options.items[i];
+    return NULL;
+}
+
 size_t evd_definition_frame(const struct evd_definition *definition, const struct evd_question *question,
                             const struct evd_question *ret_frame[EVD_LIMIT_QUESTION_DEPTH]) {
     const struct evd_question *questions = definition->index.questions;

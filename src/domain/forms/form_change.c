@@ -27,9 +27,7 @@ static const struct evd_option_mapping *find(struct evd_option_mappings mappings
 }
 
 bool evd_question_offers(const struct evd_question *question, struct evd_text option) {
-    for (size_t i = 0; i < question->options.count; i++)
-        if (evd_text_equal(question->options.items[i].id, option)) return true;
-    return false;
+    return evd_question_find_option(question, option) != NULL;
 }
 
 static bool is_among(struct evd_text question, const struct evd_shared_question *shared, size_t count) {

@@ -10,10 +10,8 @@ static void add_element(struct evd_buffer *place, const struct evd_comparison *c
     const struct evd_path_step *step = &path[depth - 1];
     const struct evd_compared *row = evd_comparison_find(comparison, evd_answer_context(step->question, path, depth));
     if (row == NULL) return;
-    struct evd_text name = row->first->value->text;
-    for (size_t i = 0; i < row->question->options.count; i++)
-        if (evd_text_equal(row->question->options.items[i].id, step->element))
-            name = row->question->options.items[i].label;
+    const struct evd_question_option *option = evd_question_find_option(row->question, step->element);
+    struct evd_text name = option != NULL ? option->label : row->first->value->text;
     evd_buffer_print(place, ", " EVD_TEXT_FMT, EVD_TEXT_ARG(name));
 }
 
