@@ -6,17 +6,6 @@
 #include "evidenced/domain/studies/study.h"
 #include "export/checks.h"
 
-struct evd_uuids evd_checks_read_reconcilers(struct evd_call *call) {
-    const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
-    const struct evd_membership *const *members;
-    size_t count;
-    evd_reader_scan(call, &scan, &members, &count);
-    struct evd_uuids found = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count), 0};
-    for (size_t i = 0; i < count; i++)
-        if (evd_authority_has(members[i], EVD_CAN_SEE_OTHERS)) found.items[found.count++] = members[i]->investigator;
-    return found;
-}
-
 /* Only administrators get the name: a reconciler must not learn who the candidates are. */
 static struct evd_text name_of(struct evd_call *call, evd_uuid id, struct evd_text otherwise) {
     const struct evd_person *person;
@@ -68,8 +57,9 @@ static void note_reviewers(struct evd_call *call, struct evd_checks *checks, con
 }
 
 static void note_reconcilers(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
-                             const struct evd_gold_snapshot *gold, struct evd_uuids reconcilers) {
+                             const struct evd_gold_snapshot *gold) {
     static const char deed[] = "changed the comparison, and has not chosen Publish";
+    const struct evd_uuids reconcilers = checks->reconcilers;
     const struct evd_text anybody = EVD_TEXT("A reconciler");
     const struct evd_gold_task *task = evd_task_find(study, gold->form);
     const struct evd_reconciliation_draft **drafts =
@@ -90,7 +80,7 @@ static void note_reconcilers(struct evd_call *call, struct evd_checks *checks, c
 }
 
 void evd_checks_note_corrections(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
-                                 const struct evd_gold_snapshot *gold, struct evd_uuids reconcilers) {
+                                 const struct evd_gold_snapshot *gold) {
     note_reviewers(call, checks, study, gold);
-    note_reconcilers(call, checks, study, gold, reconcilers);
+    note_reconcilers(call, checks, study, gold);
 }
