@@ -1,4 +1,5 @@
 // Everything for the paper in one archive. The browser assembles it, because only it can draw the figures as PNG.
+import type { Schemas } from '@evidenced/client';
 import { zipSync } from 'fflate';
 import { problemOf, type ProjectApi } from '../api';
 import { checksText } from '../checks/findings';
@@ -17,12 +18,15 @@ const pathOf = (folder: string, name: string): string =>
 const entriesOf = <Scope>(folder: string, rows: DownloadRow<Scope>[], scope: Scope): Entry[] =>
   rows.flatMap(({ files }) => files.map(({ name, load }) => ({ path: pathOf(folder, name), load: () => load(scope) })));
 
-async function listEntries(api: ProjectApi, files: Files, previous?: string): Promise<Entry[]> {
+async function listEntries(
+  api: ProjectApi,
+  files: Files,
+  forms: Schemas['FormView'][],
+  previous?: string,
+): Promise<Entry[]> {
   const entries = entriesOf('', MANUSCRIPT_DOWNLOADS, { api: files, previous });
   for (const name of ['prisma.svg', 'prisma.csv'] as const)
     entries.push({ path: pathOf('', name), load: () => files.file(`/${name}`, {}, { previous }) });
-  const used = new Set((await api.all('/stages', {})).map(({ formId }) => formId));
-  const forms = (await api.all('/forms', {})).filter(({ id, publishedVersion }) => publishedVersion && used.has(id));
   for (const [at, { id, name, publishedVersion }] of forms.entries()) {
     // The number keeps forms of one name apart. Windows allows no full stop at the end.
     const folder = `${at + 1} ${safeName(name)}`.replace(/[. ]+$/, '');
@@ -36,7 +40,11 @@ async function listEntries(api: ProjectApi, files: Files, previous?: string): Pr
 export async function paperZip(api: ProjectApi, { previous, day, onProgress }: Options): Promise<Blob> {
   const checks = day ? undefined : await readChecks(api, previous);
   const asOf = checks?.asOf ?? day;
-  const entries = await listEntries(api, filesAsOf(api, asOf), previous);
+  const [forms, stages] = await Promise.all([api.all('/forms', {}), api.all('/stages', {})]);
+  const used = forms.filter(
+    ({ id, publishedVersion }) => publishedVersion && stages.some(({ formId }) => formId === id),
+  );
+  const entries = await listEntries(api, filesAsOf(api, asOf), used, previous);
   const notes = [`The review as of ${asOf}. Open the XLSX files in Excel; the CSV files are for statistics programs.`];
   const contents: Record<string, Uint8Array> = {};
   const add = async (path: string, file: Blob) => (contents[path] = new Uint8Array(await file.arrayBuffer()));
@@ -51,8 +59,9 @@ export async function paperZip(api: ProjectApi, { previous, day, onProgress }: O
       notes.push(`${path} is left out: it did not exist yet on that day.`);
     }
   }
-  if (checks) notes.push(checksText(checks, [...(await api.all('/forms', {})), ...(await api.all('/stages', {}))]));
-  else notes.push('The checks before publishing do not cover an earlier day.');
+  notes.push(
+    checks ? checksText(checks, [...forms, ...stages]) : 'The checks before publishing do not cover an earlier day.',
+  );
   await add('README.txt', new Blob(['\uFEFF', notes.join('\n\n'), '\n']));
   return new Blob([zipSync(contents) as Uint8Array<ArrayBuffer>], { type: 'application/zip' });
 }
