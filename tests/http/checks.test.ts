@@ -69,12 +69,18 @@ test('a correction is a finding until it is handed in or discarded', async () =>
 
   const session = `${made.task(0)}/session`, saved = await body(ada.get(session)), holder = randomUUID();
   const answers = [{ question: 'n', value: 44, baseRevision: saved.answers.find(({ question }: { question: string }) => question === 'n').revision }];
-  const draft = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, holder, writeSeq: 1, content: { answers } };
-  const { etag } = await body(ada.ask('PUT', `${session}/draft`, { headers: { 'if-match': `"${(await body(ada.get(`${session}/draft`))).etag}"` }, body: draft }));
+  const draft = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, holder, content: { answers } };
+  const type = async (writeSeq: number) => (await body(ada.ask('PUT', `${session}/draft`,
+    { headers: { 'if-match': `"${(await body(ada.get(`${session}/draft`))).etag}"` }, body: { ...draft, writeSeq } }))).etag;
+  const discarded = await type(1);
+  assert.deepEqual(await open(review), ['unfinishedCorrection 0']);
+  await body(ada.ask('DELETE', `${session}/draft`, { body: { holder, etag: discarded } }));
+  assert.deepEqual(await open(review), []);
+  const etag = await type(2);
   assert.deepEqual(await open(review), ['unfinishedCorrection 0']);
   assert.deepEqual(await details(), ['Ada changed a completed form, and has not chosen Complete or Discard.']);
   assert.match((await details(reconciler)).join(), /^A reviewer changed/);
-  await body(ada.post(`${session}/save`, { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, draft: { etag, holder, writeSeq: 1 }, answers }));
+  await body(ada.post(`${session}/save`, { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, draft: { etag, holder, writeSeq: 2 }, answers }));
   assert.deepEqual((await open(review)).filter(each => !each.startsWith('goldDiffers')), ['goldOutdated 0']);
 
   const task = `${made.task(1)}/task`, resolution = choose({ n: 40 }), ofSecond = async () => (await open(review)).filter(each => each.endsWith(' 1'));
