@@ -1,7 +1,7 @@
 // What a page does when a response is late or the project changes.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import type { Route } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
@@ -21,6 +21,11 @@ async function open(t: TestContext, review: Review, route: string) {
   return page;
 }
 
+/** The client stores a command until it is answered. waitForFunction needs eval, which the page's policy forbids. */
+const voteAnswered = (page: Page) => page.evaluate(async () => {
+  while ([localStorage, sessionStorage].flatMap(Object.keys).some(name => name.includes('/decision'))) await new Promise(requestAnimationFrame);
+});
+
 test('a late response to a vote does not replace the study that the reviewer has opened since', { skip }, async t => {
   const review = await start(t), [first, second] = review.studies as [string, string];
   const { stage } = await Screening.add(review, { agreement: { mode: 'dual' } });
@@ -33,11 +38,21 @@ test('a late response to a vote does not replace the study that the reviewer has
   await page.locator('textarea').fill('Check the dose');
   const visited = await page.evaluate('history.length');
   await held.continue();
-  // The client stores a command until it is answered. waitForFunction needs eval, which the page's policy forbids.
-  await page.evaluate(async () => {
-    while ([localStorage, sessionStorage].flatMap(Object.keys).some(name => name.includes('/decision'))) await new Promise(requestAnimationFrame);
-  });
+  await voteAnswered(page);
   assert.deepEqual([await page.evaluate('history.length'), await page.locator('textarea').inputValue()], [visited, 'Check the dose']);
+});
+
+test('a response that arrives between a click on a link and the new page does not undo the click', { skip }, async t => {
+  const review = await start(t), { stage } = await Screening.add(review, { agreement: { mode: 'dual' } });
+  const page = await open(t, review, `screen/${stage}/${review.studies[0]}`);
+  const vote = new Promise<Route>(hold => void page.route('**/decision', hold));
+  await click(page, 'Include I');
+  const held = await vote, inbox = `#/projects/${review.project}/inbox`;
+  // A link changes the address at once, and sends `hashchange` later. This sends none.
+  await page.evaluate(address => history.pushState(null, '', address), inbox);
+  await held.continue();
+  await voteAnswered(page);
+  assert.equal(await page.evaluate('location.hash'), inbox);
 });
 
 test('an archived project says so, and its forms accept no input', { skip }, async t => {

@@ -5,7 +5,7 @@ import { useProject } from '../context';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from '../work/nothing-left';
 import { Button } from '../ui/controls';
-import { useRedraw, useWindowEvent, type Loading } from '../ui/hooks';
+import { useNavigate, useRedraw, useWindowEvent, type Loading } from '../ui/hooks';
 import { Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { Desk } from './desk';
@@ -49,11 +49,12 @@ function useProfile(id: string): Loading<Schemas['ProfileView']> {
 
 export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?: PickedList }) {
   const { link } = useProject();
+  const navigate = useNavigate();
   const queue = useStudyQueue(stage, list);
   const { current, end, steps } = queue;
   const profile = useProfile(stage.profileId!);
   useLayoutEffect(() => {
-    if (end?.claim) location.replace(link('extract', stage.id, end.claim.studyId));
+    if (end?.claim) navigate(link('extract', stage.id, end.claim.studyId), 'replace');
   }, [end]);
 
   const last = steps.at(-1);

@@ -75,9 +75,13 @@ export function useWindowEvent<K extends keyof WindowEventMap>(
   });
 }
 
+const currentPath = () => location.hash.split('?')[0];
+
 /** Navigates only while the component is shown, so a late response cannot replace a page that was opened since. */
 export function useNavigate(): (url: string, how?: 'assign' | 'replace') => void {
   const shown = useRef(true);
+  // A link changes the address before the component is unmounted.
+  const [path] = useState(currentPath);
   useLayoutEffect(
     () => () => {
       shown.current = false;
@@ -85,7 +89,7 @@ export function useNavigate(): (url: string, how?: 'assign' | 'replace') => void
     [],
   );
   return (url, how = 'assign') => {
-    if (shown.current) location[how](url);
+    if (shown.current && currentPath() === path) location[how](url);
   };
 }
 

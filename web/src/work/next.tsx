@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
 import { QueuePage } from '../screening/queue-page';
-import { onAbort, useLoad } from '../ui/hooks';
+import { onAbort, useLoad, useNavigate } from '../ui/hooks';
 import { Loaded, Page } from '../ui/layout';
 import { NothingLeft } from './nothing-left';
 
@@ -27,6 +27,7 @@ export async function holdClaim(
 
 function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
+  const navigate = useNavigate();
   const [includeSkipped, setIncludeSkipped] = useState(false);
   const next = useLoad(
     async (signal) => {
@@ -34,7 +35,7 @@ function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
         await api.client.claims.next({ project: api.project, stage: stage.id }, { includeSkipped, signal }),
       );
       claim?.stop();
-      if (claim && !signal.aborted) location.replace(link('extract', stage.id, claim.view.studyId));
+      if (claim && !signal.aborted) navigate(link('extract', stage.id, claim.view.studyId), 'replace');
       return receipt;
     },
     [includeSkipped],
