@@ -25,6 +25,12 @@ export const launch = () => isFirefox
   ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath })
   : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
 
+/** Runs in the page. A test that reads the screen too early then fails on an idle machine too. */
+function delayRequests(mostMs: number): void {
+  const send = window.fetch, pause = () => new Promise(resolve => window.setTimeout(resolve, Math.random() * mostMs / 2));
+  window.fetch = (...request) => pause().then(() => send(...request)).finally(pause);
+}
+
 /** A tab in a browser profile of its own. */
 export async function newProfile(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: DESKTOP });
@@ -32,6 +38,8 @@ export async function newProfile(browser: Browser): Promise<Page> {
   context.on('weberror', failure => faults.push(String(failure.error().stack)));
   context.on('console', message => /Content Security Policy|Trusted(HTML|Script)/.test(message.text()) && faults.push(message.text()));
   context.on('dialog', dialog => dialog.accept());
+  const latencyMs = Number(process.env['CONSOLE_LATENCY_MS']);
+  if (latencyMs) await context.addInitScript(delayRequests, latencyMs);
   return context.newPage();
 }
 

@@ -58,7 +58,8 @@ story('a quote survives reload, reconciliation and export', async () => {
   await page.reload();
   await assertShows(page, participants.getByRole('button', { name: table }), 'Table 1');
   await audit(page, 'quotes-extraction');
-  await Promise.all([page.waitForResponse(response => response.url().endsWith('/complete') && response.ok()), click(page, 'Complete')]);
+  await click(page, 'Complete');
+  await sees(page, 'Nothing to review');
   await page.goto(`${daemon.api}/app/#${project}/screen/${screening.stage}/${study}`);
   await page.getByRole('button', { name: 'Add quote for exclusion' }).waitFor();
   const mice = await select(page, 'Mice were');
@@ -75,7 +76,8 @@ story('a quote survives reload, reconciliation and export', async () => {
   await assertShows(lead, disputed.getByRole('button', { name: table }), 'Table 1');
   await disputed.getByRole('button', { name: /^Reviewer . 120$/ }).click();
   await audit(lead, 'quotes-reconciliation');
-  await Promise.all([lead.waitForResponse(response => response.url().endsWith('/complete') && response.ok()), click(lead, 'Publish')]);
+  await click(lead, 'Publish');
+  await sees(lead, 'No extractions are waiting');
   await lead.goto(`${daemon.api}/app/#${project}/exports`);
   await unfoldExports(lead);
   const row = (hasText: string) => lead.getByRole('listitem').filter({ hasText });

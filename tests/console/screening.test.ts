@@ -39,6 +39,7 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
   await textbox(page, 'Terms that suggest exclusion').fill('mice');
   await click(page, 'Save the terms');
   await page.locator('dialog').waitFor({ state: 'detached' });
+  await page.locator('article mark').first().waitFor();
   assert.deepEqual((await page.locator('article mark').allInnerTexts()).slice(0, 3), ['Adults with asthma', 'randomised', 'Mice']);
   await audit(page, 'screening');
   await page.setViewportSize({ width: 375, height: 720 });
@@ -86,6 +87,7 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
   await audit(page, 'my-votes');
   await page.getByLabel('Maybe').check();
   await page.getByText('Wrong population').waitFor({ state: 'detached' });
+  await sees(page.locator('.list'), maybe);
   assert.deepEqual(await page.locator('.list a').allInnerTexts(), [maybe]);
   assert.deepEqual(faults, []);
 });

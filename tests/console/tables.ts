@@ -7,7 +7,7 @@ import { upload } from '../http/support/full_texts.js';
 import { cells, exported } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { click, question, textbox } from './browser.js';
+import { click, question, sees, textbox } from './browser.js';
 import { daemon, open } from './stories.js';
 
 export const LAPTOP = { width: 1366, height: 768 };
@@ -37,8 +37,11 @@ export const cell = (page: Page, name: string) => question(page, name).getByRole
 export const numbers = (page: Page, outcome: string) =>
   page.getByRole('table', { name: outcome }).locator('.number input').evaluateAll(boxes => boxes.map((box: any) => box.value).join('|'));
 
-export const submit = (page: Page, name: 'Complete' | 'Publish') =>
-  Promise.all([page.waitForResponse(response => response.url().endsWith('/complete') && response.ok()), click(page, name)]);
+/** The console leaves the form once the server has accepted it. */
+export async function submit(page: Page, name: 'Complete' | 'Publish'): Promise<void> {
+  await click(page, name);
+  await sees(page, name === 'Complete' ? 'Nothing to review' : 'No extractions are waiting');
+}
 
 export async function paste(box: Locator, text: string): Promise<void> {
   await box.page().context().grantPermissions(['clipboard-read', 'clipboard-write']);
