@@ -18767,7 +18767,7 @@ paths:
         - Claims
       summary: Claim the next study
       description: |-
-        Claims a study that needs the caller, in random order. A claim the caller already holds is returned first.
+        Claims a study that needs the caller, in random or priority order. A claim the caller already holds is returned first.
         When there is none, `study` is null and `reason` says why.
         To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
 
@@ -42108,8 +42108,10 @@ components:
         definitions (`formVersion`), stages and the forms they bind (`binding`), studies and their identifiers
         (`identity`), study summaries (`summary`), a session and its newest version (`session`), its draft (`draft`), a
         version and the one before (`version`), the command that made it (`ledger`), its answers (`pins`, `revision`,
-        `head`), stamp order (`stamp`), what reviewers were shown (`exposure`), outdated summaries (`sweep`), inbox rows
-        (`notice`), late background work (`overdue`), imports (`operation`)."
+        `head`), stamp order (`stamp`), what reviewers were shown (`exposure`), outdated summaries (`sweep`), outcomes,
+        pools, totals and gold against their recomputation (`screening`, `pool`, `statistics`, `gold`), what merged,
+        adopted and linked studies refer to (`merge`, `ownership`), digests of frozen reports and files (`report`,
+        `file`), inbox rows (`notice`), late background work (`overdue`), imports (`operation`)."
       enum:
         - formVersion
         - index

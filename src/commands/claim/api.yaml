@@ -6,7 +6,7 @@ operations:
     tag: Claims
     summary: Claim the next study
     description: |
-      Claims a study that needs the caller, in random order. A claim the caller already holds is returned first.
+      Claims a study that needs the caller, in random or priority order. A claim the caller already holds is returned first.
       When there is none, `study` is null and `reason` says why.
       To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
     request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
