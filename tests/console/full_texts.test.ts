@@ -118,6 +118,18 @@ story('full texts are attached and read', async () => {
   await sees(page, 'You recorded that the previous study cannot be retrieved.');
   assert.equal((await body(ada.get(`${review.path}/studies/${lost}`))).retrieval, 'notRetrieved');
 
+  await go(`studies/${lost}`);
+  const retrieval = (name: string, checked: boolean) => page.getByRole('radio', { name, exact: true, checked });
+  await retrieval('Not retrieved', true).waitFor();
+  await choose(page, 'Attach a PDF', 'wrong.pdf', pdf('fax'));
+  await retrieval('Retrieved', true).waitFor();
+  await card(page, 'Files').getByRole('button', { name: 'Delete' }).click();
+  await sees(page.getByRole('alertdialog'), 'choose “Not retrieved” under Retrieval');
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }).click();
+  await sees(page, 'No file is attached');
+  await retrieval('Not retrieved', false).click();
+  await sees(card(page, 'Full text'), 'Not retrieved');
+
   await go(`studies/${trial}`);
   assert.equal(await download(page, card(page, 'Files'), 'Download'), pdf('text').toString());
   await audit(page, 'files');

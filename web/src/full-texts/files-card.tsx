@@ -1,3 +1,4 @@
+import type { Schemas } from '@evidenced/client';
 import { ok } from '../api';
 import { useProject } from '../context';
 import { Button } from '../ui/controls';
@@ -6,7 +7,16 @@ import { AttachButton } from './attach-button';
 import { DownloadFile } from './download-file';
 import { sizeText, useCanAttach, useFiles } from './transfer';
 
-export function FilesCard({ study }: { study: string }) {
+function deletionQuestion(file: Schemas['FileView'], files: Schemas['FileView'][]): string {
+  const isLastReport = file.kind === 'report' && files.filter(({ kind }) => kind === 'report').length === 1;
+  const question = `Delete “${file.name}” for everyone? This cannot be undone.`;
+  return isLastReport
+    ? `${question} If the right full text cannot be found, choose “Not retrieved” under Retrieval, so that PRISMA counts it.`
+    : question;
+}
+
+/** Attaching a full text also marks the study as retrieved, so `onRetrieved` reads the study again. */
+export function FilesCard({ study, onRetrieved }: { study: string; onRetrieved: () => Promise<void> }) {
   const { api, archived } = useProject();
   const files = useFiles(study);
   const canAttach = useCanAttach();
@@ -30,7 +40,7 @@ export function FilesCard({ study }: { study: string }) {
                   {file.canDelete && !archived && (
                     <Button
                       kind="quiet"
-                      confirm={`Delete “${file.name}” for everyone? This cannot be undone.`}
+                      confirm={deletionQuestion(file, items)}
                       onClick={() => api.client.files.delete(api.project, file.id).then(ok).finally(files.reload)}
                     >
                       Delete
@@ -44,7 +54,7 @@ export function FilesCard({ study }: { study: string }) {
       </Loaded>
       {canAttach && (
         <div class="row tight">
-          <AttachButton study={study} kind="report" onAttached={files.reload}>
+          <AttachButton study={study} kind="report" onAttached={() => files.reload().then(onRetrieved)}>
             Attach a PDF
           </AttachButton>
           <AttachButton study={study} kind="supplement" onAttached={files.reload}>

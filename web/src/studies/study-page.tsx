@@ -49,7 +49,7 @@ export function StudyPage({ study: id }: { study: string }) {
               <HistoryCard study={study} />
             </div>
             <div class="stack">
-              <FilesCard study={id} />
+              <FilesCard study={id} onRetrieved={reload} />
               {!removed && <ReportsCard study={id} onChanged={reload} />}
               {!removed && stages.map((stage) => <StageCard stage={stage} study={study} />)}
               {!removed && (
