@@ -6,6 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { ctl } from '../http/support/integrity.js';
 import { attach, audit, card, click, download, faults, launch, newProfile, picture, question, sees, skip, textbox, visit } from './browser.js';
+import { doubleEveryClick } from './double_clicks.js';
 import { fillCredentials } from './joining.js';
 import { press, tabTo, typeInto, voteByKeys } from './keyboard.js';
 import { unfoldExports } from './exports.js';
@@ -26,10 +27,7 @@ let look: (page: Page, name: string, pictureHeight?: number) => Promise<void>;
 before(async () => {
   if (skip) return;
   browser = await launch();
-  const page = await browser.newPage(), locator = Object.getPrototypeOf(page.locator('body'));
-  const single = locator.click;
-  locator.click = function (options: object) { return single.call(this, { ...options, clickCount: 2, delay: 20 }); };
-  await page.close();
+  await doubleEveryClick(browser);
 });
 after(() => browser?.close());
 

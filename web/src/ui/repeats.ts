@@ -31,12 +31,14 @@ export function ignoreRepeats(): void {
   }
 
   // A press on a disabled control sends no event, yet its click arrives if the control is enabled before the release.
-  // A click from the keyboard or a script has a `detail` of 0.
+  // A click from a script has a `detail` of 0.
   function onClick(event: MouseEvent) {
     if (event.detail > 1 ? controlPress !== undefined : event.detail === 1 && isRepeat) swallow(event);
   }
 
   function onKey(event: KeyboardEvent) {
+    // Firefox reports Enter on a link as a click with a `detail` of 1.
+    isRepeat = false;
     const submits = event.key === 'Enter' && event.target instanceof HTMLInputElement && event.target.form !== null;
     const activates = (event.key === 'Enter' || event.key === ' ') && isControl(event.target);
     if (event.repeat && (submits || activates)) swallow(event);
