@@ -17,6 +17,8 @@ test('text from a spreadsheet or a paper goes into the cells that it names', () 
     ['? ?', '12.1 (3.4)', '12.1|3.4'],
     [EVENTS, '954\n412', '954|_ / 412|_'],
     [EVENTS, '27/138 (19.6%)', '27|138'],
+    [EVENTS, '12 045', '12 045|_'],
+    [MEAN, '62\t139\t411', '62|139|411'],
     [EVENTS, '27\t1 380', '27|1 380'],
     [MEAN, '1\t\t3\r\n\tNR\t6\r\n', '1||3 / |NR|6'],
     [MEAN, '−12·1 (3·4) 140', '−12·1|3·4|140'],
@@ -31,7 +33,9 @@ test('text from a spreadsheet or a paper goes into the cells that it names', () 
 
 test('text that does not fit, or has two readings, fills nothing', () => {
   for (const [columns, text, cause] of [
-    [EVENTS, '954 412', /one number or two/],
+    [EVENTS, '954 412', /one number or several/],
+    [MEAN, '62 139 411', /“62 139 411” can be one number or several. Type each/],
+    [MEAN, '12 045 411', /one number or several/],
     [EVENTS, '27 (20)', /unclear which columns/],
     [EVENTS, '1\t2\t3', /needs 3 cells/],
     [EVENTS, '1\n2\n3', /has 3 rows/],

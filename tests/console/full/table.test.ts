@@ -58,38 +58,6 @@ story('an arm added later gets its rows, and a number selected in the PDF fills 
   await submit(page, 'Complete');
 });
 
-story('a footnote mark or a part of a number in the PDF fills nothing', async () => {
-  const PAIN = listing({ Pain: { type: 'meanSd', times: ['4 weeks'] } });
-  const { ada, show } = await trial(PAIN, 'tests/console/pdfs/footnote.pdf'), page = await show(ada, 'extract');
-  await nameArms(page, 'Aspirin');
-  await page.getByRole('checkbox', { name: 'Pain' }).check();
-  const mean = cell(page, 'Pain, 4 weeks, Aspirin: Mean'), run = (text: string) => page.locator('.textLayer span[role]', { hasText: text }).first();
-  async function select(first: string, last: string) {
-    await mean.click();
-    await run(first).click();
-    await run(first).evaluate((from, to) => getSelection()!.setBaseAndExtent(from, 0, to!, 1), await run(last).elementHandle());
-  }
-  await select('1.2', '(3.9)');
-  await sees(page, 'Fill in “1.2^3 (3.9)”');
-  await page.keyboard.press('Control+c');
-  await page.keyboard.press('Enter');
-  await sees(page, 'Nothing was filled in. “1.2^3 (3.9)” is not a number.');
-  await page.getByLabel('Search the PDF').press('Control+v');
-  assert.equal(await page.getByLabel('Search the PDF').inputValue(), '1.2^3 (3.9)');
-
-  await mean.click();
-  await run('-0.5').dblclick();
-  await sees(page, 'Fill in “0.5”');
-  await page.keyboard.press('Enter');
-  await sees(page, 'Only a part of “-0.5” is selected.');
-  assert.equal(await mean.inputValue(), '');
-
-  await select('1.2', '1.2');
-  await sees(page, 'Fill in “1.2”');
-  await page.keyboard.press('Enter');
-  assert.equal(await mean.inputValue(), '1.2');
-});
-
 story('an arm or outcome of one reviewer is kept or left out with its numbers', async () => {
   const { ada, ben, show, effects } = await trial(listing({ Death: { type: 'events' }, Survival: { type: 'estimate' } }));
   for (const [person, arms, block] of [

@@ -1,5 +1,6 @@
 // A number as the user types it. Unreadable text is passed on as typed, so a draft keeps it and Save refuses it.
 import { useId, useRef, useState } from 'preact/hooks';
+import { readExcerpt } from '../viewer/transfer';
 import { rangeProblem, readNumber, type NumberKind } from './numbers';
 
 type Props = {
@@ -20,6 +21,7 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState('');
   const [isTyping, setIsTyping] = useState(false);
+  const [refusal, setRefusal] = useState<string>();
   const valueOf = (text: string) => readNumber(kind, text).number ?? text.trim();
   const text = valueOf(typed) === value ? typed : value;
   const { number, choices, ...reading } = readNumber(kind, text);
@@ -27,21 +29,21 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
     !isTyping && !isExempt && value !== '' && (number ? !invalid && rangeProblem(number, min, max) : reading.problem);
 
   function enter(entered: string) {
+    setRefusal(undefined);
     setTyped(entered);
     onChange(valueOf(entered));
   }
 
-  /** The browser would join lines with a space, which can separate thousands. */
-  function paste(event: ClipboardEvent) {
-    const parts =
-      event.clipboardData
-        ?.getData('text/plain')
-        .trim()
-        .split(/[\t\r\n]+/) ?? [];
-    if (event.defaultPrevented || parts.length < 2) return;
+  function receive(event: ClipboardEvent | DragEvent) {
+    const excerpt = readExcerpt(event);
+    if (event.defaultPrevented || !excerpt) return;
+    const parts = excerpt.text.trim().split(/[\t\r\n]+/);
+    // The browser would join lines with a space, which can separate thousands, and drop digits among the old ones.
+    if (!excerpt.numberProblem && parts.length === 1 && event.type === 'paste') return;
     event.preventDefault();
     setIsTyping(false);
-    enter(parts.join('; '));
+    if (excerpt.numberProblem) setRefusal(excerpt.numberProblem);
+    else enter(parts.join('; '));
   }
 
   function pick(choice: string) {
@@ -65,10 +67,16 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
           setIsTyping(true);
           enter(event.currentTarget.value);
         }}
-        onPaste={paste}
+        onPaste={receive}
+        onDrop={receive}
         onBlur={() => setIsTyping(false)}
       />
       <div id={id}>
+        {refusal && (
+          <p class="error" role="alert">
+            Nothing was filled in. {refusal}
+          </p>
+        )}
         {number && number !== text.trim() && <small>Read as {number}</small>}
         {(problem || choices) && <p class="error">{problem || reading.problem}</p>}
       </div>

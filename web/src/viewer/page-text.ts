@@ -1,14 +1,17 @@
 // The text of a rendered page, and where its parts are.
 import type { Rectangle } from './passage';
 import { joinLines, rotated, withinPage } from './rectangles';
+import type { Run } from './runs';
 
 type Piece = { node: Text; start: number };
+
+/** How far below the top of its span pdf.js puts the baseline, in font sizes. */
+const ASCENT = 0.8;
 
 /** Valid until the page's text layer changes. Offsets are into `text`, as for `slice`. */
 export class PageText {
   text = '';
-  /** Where pdf.js began a new run of text, as it does when the font or its size changes. */
-  readonly runStarts = new Set<number>();
+  readonly #spans: { span: HTMLSpanElement; start: number }[] = [];
   readonly #pieces: Piece[] = [];
 
   /** `rotation` is the page's on the screen, in degrees. */
@@ -21,11 +24,44 @@ export class PageText {
     for (let node = walker?.nextNode(); node; node = walker?.nextNode()) {
       if (node instanceof HTMLBRElement) this.text += '\n';
       // The spans that mark search results inside a run have no role.
-      if (node instanceof HTMLSpanElement && node.hasAttribute('role')) this.runStarts.add(this.text.length);
+      if (node instanceof HTMLSpanElement && node.getAttribute('role') === 'presentation')
+        this.#spans.push({ span: node, start: this.text.length });
       if (!(node instanceof Text)) continue;
       this.#pieces.push({ node, start: this.text.length });
       this.text += node.data;
     }
+  }
+
+  get runs(): Run[] {
+    const cells = this.#cellsByContentId();
+    return this.#spans.flatMap(({ span, start }) => {
+      const content = span.textContent;
+      const text = content.trim();
+      if (!text) return [];
+      const { x, y, width, height } = span.getBoundingClientRect();
+      const angle = this.rotation + (parseFloat(span.style.getPropertyValue('--rotate')) || 0);
+      const [left, top, length, size] = rotated([x, y, width, height], -90 * Math.round(angle / 90));
+      const cell = cells.get(span.closest('.markedContent[id]')?.id);
+      return {
+        start: start + content.indexOf(text),
+        text,
+        left,
+        right: left + length,
+        baseline: top + ASCENT * size,
+        size,
+        cell,
+      };
+    });
+  }
+
+  /** pdf.js renders the tags of a PDF as a tree for screen readers. */
+  #cellsByContentId(): Map<string | undefined, number> {
+    const cells = this.page.querySelectorAll('.structTree [role=row] > *');
+    const idsIn = (cell: Element) =>
+      [cell, ...cell.querySelectorAll('[aria-owns]')].flatMap(
+        (owner) => owner.getAttribute('aria-owns')?.split(' ') ?? [],
+      );
+    return new Map([...cells].flatMap((cell, at) => idsIn(cell).map((id) => [id, at])));
   }
 
   /** The part of `range` that is on this page. */

@@ -8,8 +8,8 @@ export type Passage = {
   page: number;
   text: string;
   rectangles: Rectangle[];
-  /** The whole of a number that the selection starts or ends in. */
-  cutNumber?: string;
+  /** Why the text must not go into a number field. */
+  numberProblem?: string;
 };
 
 let selected: Passage | undefined;

@@ -11,8 +11,9 @@ import {
 import type { Matcher } from '../ui/highlighted';
 import { PageText } from './page-text';
 import type { Passage, Rectangle } from './passage';
-import { cutNumber, markedText } from './printed-numbers';
+import { excerptOf } from './printed-numbers';
 import { rotated } from './rectangles';
+import { writeExcerpt } from './transfer';
 import { unreadablePdf } from './unreadable';
 
 type Matches = { current: number; total: number };
@@ -162,7 +163,14 @@ export class PdfView {
     };
     document.addEventListener('selectionchange', keepSelection, { signal });
     container.firstElementChild!.addEventListener('click', () => keepSelection() ?? select(undefined), { signal });
-    container.addEventListener('copy', (event) => this.#copyMarked(event), { signal, capture: true });
+    const copy = (event: ClipboardEvent) => {
+      if (!this.#writeSelection(event.clipboardData)) return;
+      // Otherwise pdf.js copies the characters as they are.
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    container.addEventListener('copy', copy, { signal, capture: true });
+    container.addEventListener('dragstart', (event) => this.#writeSelection(event.dataTransfer), { signal });
     const resizing = new ResizeObserver(() => {
       if (container.clientWidth > 0 && this.#viewer.currentScaleValue === FIT) this.fitWidth();
       this.#viewer.update();
@@ -174,23 +182,24 @@ export class PdfView {
     });
   }
 
-  /** Otherwise pdf.js copies the characters as they are. */
-  #copyMarked(event: ClipboardEvent): void {
-    const parts = [...this.#selectedPages()];
-    const marked = parts.map(({ pageText, start, end }) => markedText(pageText, start, end));
-    if (parts.every(({ pageText, start, end }, at) => marked[at] === pageText.text.slice(start, end))) return;
-    event.clipboardData?.setData('text/plain', marked.join('\n').split('\n').map(plainText).join('\n'));
-    event.preventDefault();
-    event.stopPropagation();
+  /** Returns whether there was anything to write. */
+  #writeSelection(data: DataTransfer | null): boolean {
+    const parts = [...this.#selectedPages()].map(({ pageText, start, end }) => excerptOf(pageText, start, end));
+    if (!data || parts.length === 0) return false;
+    writeExcerpt(data, {
+      text: parts.map(({ text }) => text).join('\n'),
+      numberProblem: parts.map(({ numberProblem }) => numberProblem).find(Boolean),
+    });
+    return true;
   }
 
   #readSelection(): Passage | undefined {
     const { sha256 } = this.#options;
     for (const { page, pageText, start, end } of this.#selectedPages()) {
-      const text = plainText(markedText(pageText, start, end));
+      const { text, numberProblem } = excerptOf(pageText, start, end);
       if (!text) continue;
       const rectangles = pageText.rectangles(start, end);
-      return { sha256, page, text, rectangles, cutNumber: cutNumber(pageText, start, end) };
+      return { sha256, page, text: text.replaceAll('\n', ' '), rectangles, numberProblem };
     }
     return undefined;
   }
@@ -253,10 +262,3 @@ export class PdfView {
     div.append(layer);
   }
 }
-
-/** Spells out ligatures only: full normalisation would turn 10² into 102. */
-const plainText = (text: string): string =>
-  text
-    .replace(/[\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .trim();

@@ -1,45 +1,93 @@
 // Where the selected characters of a page are not the numbers that it prints. Pure.
+import { spacedNumberProblem } from '../extraction/numbers';
+import { areColumns, endOf, findScripts, type Run } from './runs';
 
-/** A run is a stretch of a line in one font and size. `runStarts` has their offsets in `text`. */
-export type Runs = { text: string; runStarts: Set<number> };
+export type PrintedPage = { text: string; runs: Run[] };
+/** `numberProblem` tells the user why `text` must not go into a number field. */
+export type Excerpt = { text: string; numberProblem?: string };
+
+/** `isMarked` puts a ^ before it. */
+type Character = { text: string; isMarked?: boolean; isScript?: boolean };
 
 /** A glyph that its font gives no character for. Before a digit it is often a minus sign. */
-const UNKNOWN = String.raw`(?!\s)[\p{Cc}\p{Co}\ufffd]`;
+const UNKNOWN_BEFORE_NUMBER = /(?!\s)[\p{Cc}\ue000-\uf8ff](?= ?[.·]?\d)/gu;
 /** A dash after a number or word joins a range or a name. */
-const SIGN = String.raw`(?<![\p{L}\d%)\]])[-–]|(?<!\d)−\s?|${UNKNOWN}`;
-const DIGITS = String.raw`(?:\d{1,3}(?:[ \u00a0\u2009\u202f]\d{3})+(?!\d)|\d+)(?:[.,·]\d+)*`;
-const NUMBER = new RegExp(String.raw`(?:${SIGN})?(?:(?<![\p{L}\d])[.·])?${DIGITS}`, 'gu');
-const UNKNOWN_SIGN = new RegExp(String.raw`${UNKNOWN}(?=[.·]?\d)`, 'gu');
+const SIGN = String.raw`(?<![\p{L}\d%)\]])[-–—]|(?<![\p{L}\d%)\]] ?)[-–] |(?<!\d)−\s?|(?<!\d )\ufffd |\ufffd`;
+const WHOLE = String.raw`[1-9]\d{0,2}(?:[ \u00a0\u2009\u202f'’]\d{3})+(?!\d)|\d+`;
+const DIGITS = String.raw`(?:${WHOLE})(?:(?:[.,\ufffd]| ?· ?)\d+)*(?:[eE][-−–+]?\d+)?`;
+const NUMBER = new RegExp(String.raw`(?:${SIGN})?(?:(?<![\p{L}\d])[.·])?(?:${DIGITS})`, 'gu');
 
-/**
- * Do digits in another font or size follow a number here? They are a footnote mark or an exponent, or the “number” is a
- * minus sign that its font calls “2”. A decimal point in a font of its own, as TeX prints it, is no such change.
- */
-function changesFont({ text, runStarts }: Runs, at: number): boolean {
-  if (!runStarts.has(at) || !/\d/.test(text.charAt(at))) return false;
-  return (runStarts.has(at - 1) ? /\d$/ : /\d[.,]?$/).test(text.slice(Math.max(at - 2, 0), at));
+/** Symbol fonts have their own characters for the decimal point and the minus sign. Keeps all offsets. */
+const withUsualSigns = (text: string): string =>
+  text
+    .replace(/(?<=\d ?)[\u0387\u2022\u2027\u2219\u22c5](?= ?\d)/g, '·')
+    .replace(/[\u2010-\u2012\ufe63\uff0d](?= ?[.·]?\d)/g, '-')
+    .replace(UNKNOWN_BEFORE_NUMBER, '\ufffd');
+
+/** Some symbol fonts call their minus sign “2” and their ± “6”, so digits in two fonts may not be one number. */
+const mayHideSign = (before: Run, after: Run): boolean =>
+  /^\d/.test(after.text) || (before.text === '2' && /^\.\d/.test(after.text));
+
+/** One for each offset of the page's text. */
+function charactersOf({ text, runs }: PrintedPage): Character[] {
+  const characters = withUsualSigns(text)
+    .split('')
+    .map((character): Character => ({ text: character }));
+  for (const { start, end, isRaised } of findScripts(runs)) {
+    if (!/\d/.test(text.slice(start, end))) continue;
+    for (const character of characters.slice(start, end)) character.isScript = true;
+    characters[start]!.isMarked = isRaised;
+  }
+  for (const [at, after] of runs.entries()) {
+    const before = runs[at - 1];
+    if (!before || !/\d$/.test(before.text)) continue;
+    const between = text.slice(endOf(before), after.start);
+    if (between.includes('\n')) continue;
+    const first = characters[after.start]!;
+    if (/^[-−–]?\.?\d/.test(after.text) && areColumns(runs, before, after)) first.text = `\t${first.text}`;
+    else if (!between && mayHideSign(before, after)) first.isMarked = true;
+  }
+  return characters;
 }
 
-/** Like `slice`, but 1·2 with footnote 3 is “1·2^3” and an unknown sign is “�”, so that neither reads as a number. */
-export function markedText(runs: Runs, start: number, end: number): string {
-  return runs.text
-    .slice(start, end)
-    .replace(/\d/g, (digit, at: number) => (at > 0 && changesFont(runs, start + at) ? `^${digit}` : digit))
-    .replace(UNKNOWN_SIGN, '\ufffd');
-}
+/** Spells out ligatures only: full normalisation would turn 10² into 102. */
+const textOf = (characters: Character[]): string =>
+  characters
+    .map(({ text, isMarked }) => (isMarked ? `^${text}` : text))
+    .join('')
+    .replace(/[\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
+    .replace(/[\s\p{Cc}]+/gu, (space) => ['\n', '\t'].find((kept) => space.includes(kept)) ?? ' ')
+    .trim();
 
 /** The number of which only a part is selected, as when a double click takes the 0 of −0·5. */
-export function cutNumber(runs: Runs, start: number, end: number): string | undefined {
-  const { text, runStarts } = runs;
-  // A space between two runs separates columns, not thousands.
-  const columns = text.replace(/\s/g, (space, at: number) =>
-    runStarts.has(at) || runStarts.has(at + 1) ? '\t' : space,
-  );
-  for (const { 0: number, index: first } of columns.matchAll(NUMBER)) {
-    const last = first + number.length;
-    const cuts = (at: number) => first < at && at < last;
-    const omitsFootnote = changesFont(runs, end) || (/[.,]/.test(text.charAt(end)) && changesFont(runs, end + 1));
-    if (cuts(start) || (cuts(end) && !omitsFootnote)) return markedText(runs, first, last);
+function cutNumber(characters: Character[], start: number, end: number): Character[] | undefined {
+  const texts = characters.map(({ text, isScript }) => (isScript ? '^' : text));
+  const offsets = texts.flatMap((text, at) => text.split('').map(() => at));
+  for (const { 0: number, index } of texts.join('').matchAll(NUMBER)) {
+    const [first, last] = [offsets[index]!, offsets[index + number.length - 1]!];
+    if ([start, end].some((at) => first < at && at <= last)) return characters.slice(first, last + 1);
   }
   return undefined;
+}
+
+function numberProblem(characters: Character[], start: number, end: number): string | undefined {
+  const selected = characters.slice(start, end);
+  if (selected.some(({ isScript }) => isScript))
+    return 'The selection has raised or lowered digits, such as a footnote mark or an exponent. Select the number without its footnote mark, or type it.';
+  const cut = cutNumber(characters, start, end);
+  const text = textOf(cut ?? selected);
+  if (text.includes('\ufffd'))
+    return 'The PDF has a sign here that cannot be copied. Type the number as it is printed.';
+  if ((cut ?? selected).some(({ isMarked }) => isMarked))
+    return 'The font changes between these digits, so one of them may be a sign. Type the number as it is printed.';
+  if (cut)
+    return spacedNumberProblem(text) ?? `Only a part of “${text}” is selected. Select all of it, or type the number.`;
+  // Unlike a spreadsheet, a PDF may have tabs between only some of its columns.
+  return text.includes('\t') ? spacedNumberProblem(text) : undefined;
+}
+
+/** Like `slice`, but 1·2 with footnote 3 is “1·2^3”, an unknown sign is “�”, and tabs separate columns of numbers. */
+export function excerptOf(page: PrintedPage, start: number, end: number): Excerpt {
+  const characters = charactersOf(page);
+  return { text: textOf(characters.slice(start, end)), numberProblem: numberProblem(characters, start, end) };
 }

@@ -28,11 +28,7 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
   }, [cell]);
 
   function fillFromPdf() {
-    if (passage!.cutNumber)
-      return form.cursor.report(
-        `Nothing was filled in. Only a part of “${passage!.cutNumber}” is selected. Select all of it, or type the number.`,
-      );
-    const last = form.cursor.fill(cell.position, passage!.text, { quotes: withPassage([], passage) });
+    const last = form.cursor.fill(cell.position, passage!, { quotes: withPassage([], passage) });
     if (!last) return;
     getSelection()?.removeAllRanges();
     setSelectedPassage(undefined);

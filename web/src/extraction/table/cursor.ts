@@ -1,5 +1,6 @@
 // The current cell of a form's tables, and the last fill of several cells, which can be undone.
 import type { Quote } from '../../quotes/quote';
+import type { Excerpt } from '../../viewer/printed-numbers';
 import { contentOf, keyOf, placeOf, type Edit, type Node } from '../tree';
 import type { LiveForm } from '../use-form';
 import { editsFor, isNumeric, numericValue, saysNotReported, unreportedList, type Entry, type Row } from './cells';
@@ -31,11 +32,6 @@ export class Cursor {
     this.form.notify(CURSOR_TOPIC);
   }
 
-  report(problem: string): void {
-    this.problem = problem;
-    this.form.notify(CURSOR_TOPIC);
-  }
-
   /** Any other edit ends the offer to undo, which could otherwise overwrite it. */
   forgetFill(): void {
     const edits = this.lastFill?.edits ?? [];
@@ -48,9 +44,14 @@ export class Cursor {
   }
 
   /** Fills cells from `position` on, or none and sets `problem`. Returns the key of the last cell filled. */
-  fill(position: CellPosition, text: string, { quotes, replaced }: FillOptions = {}): string | undefined {
+  fill(
+    position: CellPosition,
+    { text, numberProblem }: Excerpt,
+    { quotes, replaced }: FillOptions = {},
+  ): string | undefined {
     const { tree } = this.form;
     try {
+      if (numberProblem) throw new PasteError(numberProblem);
       const rows = this.#entries(position, text, quotes);
       const entries = rows.flatMap(([, inRow]) => inRow);
       const edits = rows.flatMap(([row, inRow]) => editsFor(tree, row, inRow));
@@ -65,7 +66,8 @@ export class Cursor {
       return keyOf(placeOf(entries.at(-1)!.node));
     } catch (error) {
       if (!(error instanceof PasteError)) throw error;
-      this.report(`Nothing was filled in. ${error.message}`);
+      this.problem = `Nothing was filled in. ${error.message}`;
+      this.form.notify(CURSOR_TOPIC);
       return undefined;
     }
   }

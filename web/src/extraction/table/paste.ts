@@ -1,5 +1,5 @@
 // Distributes text from a spreadsheet or a paper over number cells. Text with two readings is refused. Pure.
-import { readNumber } from '../numbers';
+import { readNumber, spacedNumberProblem } from '../numbers';
 import type { Question } from '../tree';
 import { saysNotReported } from './cells';
 
@@ -35,7 +35,6 @@ const NOTATIONS = [
   { source: '(NR)', measures: [] },
 ].map(({ source, measures }) => ({ pattern: new RegExp(String.raw`^${source}(?:\s+|$)`, 'i'), measures }));
 
-const SPACED_THOUSANDS = /(?<![\d.,·])[1-9]\d{0,2}\s\d{3}(?!\d)/;
 const MAX_QUOTED = 40;
 
 const quoted = (text: string) => `“${text.trim().slice(0, MAX_QUOTED)}”`;
@@ -62,8 +61,8 @@ function targetsOf(text: string, measures: string[][], columns: Column[], at: nu
 
 /** Returns the index of the column after the last one filled. */
 function readField(field: string, columns: Column[], start: number, texts: Texts): number {
-  const spaced = SPACED_THOUSANDS.exec(field);
-  if (spaced) throw new PasteError(`${quoted(spaced[0])} can be one number or two. Type it instead.`);
+  const problem = spacedNumberProblem(field);
+  if (problem) throw new PasteError(problem);
   let at = start;
   for (let rest = field; rest; ) {
     const notation = NOTATIONS.find(({ pattern }) => pattern.test(rest));
@@ -84,8 +83,9 @@ function readLine(line: string, columns: Column[], start: number): Texts {
   const fields = line.split('\t').map((field) => field.trim());
   let at = start;
   for (const field of fields) {
-    // Between tabs, a space can only separate thousands.
-    if (isOneValue(field) && (fields.length > 1 || !SPACED_THOUSANDS.test(field))) texts.set(at++, field);
+    // Between tabs, a space can only separate thousands. Nor can 12 045 be two numbers.
+    const maySplit = fields.length === 1 && /\d\s[1-9]/.test(field);
+    if (isOneValue(field) && !maySplit) texts.set(at++, field);
     else at = readField(field, columns, at, texts);
   }
   if (at > columns.length)

@@ -1,5 +1,6 @@
-// What a cell does on focus, on paste, and when several numbers are typed into it.
+// What a cell does on focus, on paste or drop, and when several numbers are typed into it.
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { readExcerpt } from '../../viewer/transfer';
 import { placeOf, type Answer } from '../tree';
 import type { LiveForm } from '../use-form';
 import type { CellHandle, CellPosition } from './cursor';
@@ -23,7 +24,14 @@ export function useCell({ cursor }: LiveForm, position: CellPosition) {
     const text = numberBox(event)?.value ?? '';
     if (!typing.current.hasTyped || isOneValue(text) || !hasSeveralParts(text)) return undefined;
     typing.current.hasTyped = false;
-    return cursor.fill(position, text, { replaced: { ...typing.current.before, ...placeOf(position.node) } });
+    return cursor.fill(position, { text }, { replaced: { ...typing.current.before, ...placeOf(position.node) } });
+  }
+
+  function receive(event: ClipboardEvent | DragEvent) {
+    const excerpt = numberBox(event) && readExcerpt(event);
+    if (!excerpt || !(excerpt.numberProblem || hasSeveralParts(excerpt.text))) return;
+    event.preventDefault();
+    cursor.fill(position, excerpt);
   }
 
   return {
@@ -37,12 +45,8 @@ export function useCell({ cursor }: LiveForm, position: CellPosition) {
       // Switching to another window does not end the typing.
       if (document.activeElement !== event.target) expand(event);
     },
-    onPasteCapture(event: ClipboardEvent) {
-      const text = event.clipboardData?.getData('text/plain') ?? '';
-      if (!numberBox(event) || !hasSeveralParts(text)) return;
-      event.preventDefault();
-      cursor.fill(position, text);
-    },
+    onPasteCapture: receive,
+    onDropCapture: receive,
     onKeyDown(event: KeyboardEvent) {
       const last = !event.shiftKey && (event.key === 'Enter' || event.key === 'Tab') && expand(event);
       const undoes = event.key === 'z' && (event.ctrlKey || event.metaKey) && cursor.canUndo;
