@@ -1,6 +1,7 @@
 // Outcome tables of released forms, beside a PDF, and where the reviewers differ in more than numbers.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { OUTCOMES } from '../../../web/src/templates/outcome-table.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../../http/support/released-templates.js';
 import { complete } from '../../http/support/results.js';
 import { audit, click, question, sees, textbox } from '../browser.js';
@@ -57,6 +58,34 @@ story('an arm added later gets its rows, and a number selected in the PDF fills 
   assert.ok(Math.abs((await divider.boundingBox())!.x - LAPTOP.width / 3) < 20);
   await submit(page, 'Complete');
 });
+
+for (const [name, { definition }] of Object.entries({ 'inside its arms': DICHOTOMOUS, 'in tables': OUTCOMES }))
+  story(`pairing outcomes stored ${name} does not ask for a time point that the reviewers agree on`, async () => {
+    const { ada, ben, show, effects } = await trial(definition.questions);
+    for (const [person, outcome] of [[ada, 'Death'], [ben, 'Mortality']] as const) {
+      const page = await show(person, 'extract');
+      await nameArms(page, 'Aspirin', 'Placebo');
+      await enter(page, 'Add an outcome', outcome);
+      if (definition === OUTCOMES.definition) {
+        await page.getByRole('radio', { name: 'Parallel groups' }).check();
+        await page.getByRole('combobox', { name: 'Reported as' }).selectOption('events');
+      }
+      await enter(page, 'Time point', '4 weeks');
+      await enter(page, 'Add a time point', '12 weeks');
+      await page.getByRole('group', { name: `${outcome}, 12 weeks, Placebo` }).first().waitFor();
+      await paste(page.getByRole('table', { name: outcome }).locator('.number input').first(), '1/10\n3/30\n2/10\n4/30');
+      await sees(page, '8 cells');
+      await click(page, 'Complete');
+      await sees(page, 'Nothing to review');
+    }
+    const page = await show(ada, 'reconcile');
+    const time = definition === OUTCOMES.definition ? '' : ', 4 weeks';
+    await click(question(page, `Mortality${time}`), `Same as “Death${time}”`);
+    await sees(page, 'No differences left');
+    await click(page, 'Publish');
+    await sees(page, 'No extractions are waiting');
+    assert.deepEqual(await effects('outcome', 'time', 'ai', 'ci'), ['Death|12 weeks|2|4', 'Death|4 weeks|1|3']);
+  });
 
 story('an arm or outcome of one reviewer is kept or left out with its numbers', async () => {
   const { ada, ben, show, effects } = await trial(listing({ Death: { type: 'events' }, Survival: { type: 'estimate' } }));

@@ -117,6 +117,23 @@ export class Differences {
     });
   }
 
+  /**
+   * Some forms store an outcome once for each time point. If `row` and `other` are at the same one, these are the
+   * pairs among `groups` of the same two outcomes at each other time point that the reviewers agree on.
+   */
+  pairsAtOtherTimes(row: Row, other: Row, groups: Row[][]): [Row, Row][] {
+    const timeOf = (instance: Row) => this.#sibling(instance, 'time')?.values[0]?.value;
+    if (timeOf(row) !== timeOf(other)) return [];
+    const namesakesOf = (instance: Row) => groups.filter(([first]) => signatureOf(first!) === signatureOf(instance));
+    const times = new Set(namesakesOf(row).map(([first]) => timeOf(first!)));
+    times.delete(timeOf(row));
+    return [...times].flatMap((time) => {
+      const atTime = (instance: Row) => namesakesOf(instance).filter(([first]) => timeOf(first!) === time);
+      const [own, theirs] = [atTime(row), atTime(other)];
+      return own.length === 1 && theirs.length === 1 ? this.pairsOf(own[0]!, theirs[0]!) : [];
+    });
+  }
+
   /** A reviewer's numbers for these instances, one line for each result. */
   numbersOf(instances: Row[], candidate: string): { label: string; numbers: string }[] {
     const owners = instances.flatMap((row) => [row, ...this.#resultsOf(row)]);

@@ -26,6 +26,7 @@ export function UnmatchedInstance({ group, others, view }: Props) {
   const absent = differences.candidates.find((candidate) => !givenBy(row, candidate))!;
   const isOpen = group.some(view.isOpen);
   const isKept = Boolean(form.tree.answerAt(row));
+  const undecided = others.filter((other) => other.every(view.isOpen));
   const lines = isOpen ? differences.numbersOf(group, author) : [];
   const table = (shown: typeof lines) =>
     shown.map(({ label, numbers }) => (
@@ -49,9 +50,10 @@ export function UnmatchedInstance({ group, others, view }: Props) {
       <div class="row tight">
         {others.map((other) => {
           const pairs = differences.pairsOf(group, other);
+          const pair = () => pairAll(view, [...pairs, ...differences.pairsAtOtherTimes(row, other[0]!, undecided)]);
           return (
             pairs.length > 0 && (
-              <Button action={action} onClick={() => pairAll(view, pairs)}>
+              <Button action={action} onClick={pair}>
                 Same as “{differences.titleOf(other[0]!)}”
               </Button>
             )

@@ -1,0 +1,25 @@
+// Which instances one choice in a comparison settles.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Differences } from '../../web/src/conflicts/differences.js';
+
+const QUESTIONS: any[] = [
+  { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' }, { id: 'time', label: 'Time', kind: 'text', unit: 'outcome', measures: 'time' },
+];
+
+/** What else is paired with the first two. An outcome is written as its reviewer, name and time point. */
+function alsoPaired(...outcomes: string[]): string[] {
+  const rows: any[] = outcomes.flatMap(element => {
+    const [candidate, outcome, time] = element.split(' '), path = [{ question: 'outcome', element }];
+    return Object.entries({ outcome, time }).map(([question, value]) => ({ question, path, values: [{ candidate, value }] }));
+  });
+  const instances = rows.filter(({ question }) => question === 'outcome');
+  return new Differences(QUESTIONS, rows, 2).pairsAtOtherTimes(instances[0], instances[1], instances.map(row => [row]))
+    .map(pair => pair.map(({ path }) => path![0]!.element).join(' = '));
+}
+
+test('pairing two outcomes carries over to their other time points, where there is no doubt', () => {
+  assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B Sleep 8', 'A Pain 12', 'B VAS 16'), ['A Pain 8 = B VAS 8']);
+  assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 8', 'A Pain 8', 'B VAS 4'), []);
+  assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B VAS 8 again'), []);
+});
