@@ -1,3 +1,6 @@
+import { wholeBlob } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { ok } from '../api';
 import { useProject } from '../context';
 import { savedName } from '../exports/downloads';
 import { Download } from '../ui/controls';
@@ -5,9 +8,18 @@ import { Card } from '../ui/layout';
 
 export function DumpCard({ title }: { title: string }) {
   const { api, archived } = useProject();
+  const [progress, setProgress] = useState('');
+
   async function load() {
+    setProgress('Preparing the copy…');
     const { commandId } = await api.post('/dump-requests', {});
-    return api.file('/dump', {}, { request: commandId });
+    const opened = await api.client.exports.open(
+      '/v1/projects/{project}/dump',
+      { path: { project: api.project }, query: { request: commandId } },
+      { onWait: (_, problem) => setProgress(`${problem?.detail ?? 'The server did not respond.'} Trying again…`) },
+    );
+    setProgress('Downloading…');
+    return wholeBlob(ok(opened).body);
   }
 
   return (
@@ -19,9 +31,10 @@ export function DumpCard({ title }: { title: string }) {
       </p>
       {archived && (
         <div class="row">
-          <Download name={savedName([title], 'evdump')} load={load}>
+          <Download name={savedName([title], 'evdump')} load={() => load().finally(() => setProgress(''))}>
             Download a complete copy
           </Download>
+          <small role="status">{progress}</small>
         </div>
       )}
     </Card>
