@@ -543,3 +543,22 @@ test('listeners hear each change of state once, and none after they left', async
   draft.answer(dose, '2');
   assert.deepEqual([...new Set(heard)], ['dirty', 'saving', 'saved']);
 });
+
+test('input that a closed draft did not send is listed until it is sent or discarded', async () => {
+  const { service, browser, tab } = setUp(), other = browser.tab(), path = { project: 'p', study: 's', form: 'f' };
+  other.load();
+  const first = await tab.open(), { unsentDrafts } = tab.client;
+  first.answer(dose, '100');
+  first.close();
+  assert.deepEqual(await unsentDrafts.list('p'), [{ ...path, isInOtherTab: false }]);
+  assert.deepEqual(await other.client.unsentDrafts.list('p'), [{ ...path, isInOtherTab: true }]);
+  assert.deepEqual(await unsentDrafts.list('another'), []);
+
+  const second = await tab.reload();
+  await second.flush();
+  assert.deepEqual([await unsentDrafts.list('p'), typedIn(service)], [[], { dose: '100' }]);
+  second.answer(dose, '200');
+  second.close();
+  unsentDrafts.discard(path);
+  assert.deepEqual([await unsentDrafts.list('p'), shownIn(await tab.reload())], [[], { dose: '100' }]);
+});

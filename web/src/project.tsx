@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from './api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from './context';
+import { UnsentDrafts } from './extraction/unsent-drafts';
 import { useInbox } from './inbox/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
 import { UnsentVotes } from './screening/unsent-votes';
@@ -88,6 +89,7 @@ function Workspace({ name }: { name: string }) {
           </div>
         )}
         <UnsentVotes />
+        <UnsentDrafts />
         {match ? <match.route.page {...match.props} /> : <NotFound />}
       </main>
     </div>

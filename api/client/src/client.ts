@@ -7,6 +7,7 @@ import { Claims } from './claims.js';
 import { Commands } from './commands.js';
 import { Draft, type DraftOptions, type Opened } from './draft/draft.js';
 import { browserChannel, claimTab, type Channel, type Locks, type Tab } from './draft/tabs.js';
+import { UnsentDrafts } from './draft/unsent.js';
 import { randomUuid, storeOf, type TextStore } from './environment.js';
 import { Events } from './events.js';
 import { Exports } from './exports.js';
@@ -44,6 +45,7 @@ export class Client {
   readonly server: Server;
   readonly claims: Claims;
   readonly votes: Votes;
+  readonly unsentDrafts: UnsentDrafts;
   readonly reads: Reads;
   readonly studyLocks: StudyLocks;
   readonly operations: Operations;
@@ -70,6 +72,7 @@ export class Client {
     this.server = new Server(this.wire);
     this.claims = new Claims({ wire: this.wire, commands: this.commands, pageId: async () => (await this.tab).id });
     this.votes = new Votes({ wire: this.wire, store: within(this.#local, `${options.person} vote:`), uuid: options.uuid ?? randomUuid });
+    this.unsentDrafts = new UnsentDrafts({ store: this.#local, person: options.person, tab: () => this.tab, timers: this.wire.timers });
     this.reads = new Reads(this.wire);
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);
     this.operations = new Operations(this.wire, this.commands);

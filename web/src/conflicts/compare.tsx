@@ -15,7 +15,7 @@ import { AcceptedQueries } from './accepted-queries';
 import { NextDifference } from './next-difference';
 import { RequestReview, type ReviewRequest } from './request-review';
 import { restored, withoutHidden, type Resolution } from './resolution';
-import { ResolutionDraft } from './resolution-draft';
+import { ResolutionDraft, storedName } from './resolution-draft';
 import { useComparison } from './use-comparison';
 
 const TASK = '/studies/{study}/forms/{form}/task';
@@ -29,7 +29,7 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
     stored: (draftIsCurrent && draft) || saved || { answers: [] },
     inputEtag,
     store: api.client.personalStore,
-    name: `reconciliation ${ids.study} ${ids.form}`,
+    name: storedName(ids),
     timers: api.client.wire.timers,
   });
   return { comparison, autosave, refused: (!draftIsCurrent && draft) || refusedAutosave };

@@ -25,6 +25,26 @@ type Options = {
   timers: Timers;
 };
 
+type TaskIds = { study: string; form: string };
+
+export const storedName = ({ study, form }: TaskIds): string => `reconciliation ${study} ${form}`;
+const setAsideName = (name: string) => `${name} set aside`;
+
+/** The comparisons, of any project, with choices that only this browser has. */
+export function unsentResolutions(store: TextStore): TaskIds[] {
+  const found = new Map<string, TaskIds>();
+  for (const name of store.names().sort()) {
+    const match = /^reconciliation (\S+) (\S+)/.exec(name);
+    if (match) found.set(match[0], { study: match[1]!, form: match[2]! });
+  }
+  return [...found.values()];
+}
+
+export function discardUnsentResolution(store: TextStore, ids: TaskIds): void {
+  store.remove(storedName(ids));
+  store.remove(setAsideName(storedName(ids)));
+}
+
 export class ResolutionDraft {
   readonly task: Reconciliation;
   resolution: Resolution;
@@ -48,7 +68,7 @@ export class ResolutionDraft {
     this.resolution = this.#stored = { ...stored, inputEtag };
     this.#inputEtag = inputEtag;
     this.#unsent = new BrowserCopy(store, name);
-    this.#setAside = new BrowserCopy(store, `${name} set aside`);
+    this.#setAside = new BrowserCopy(store, setAsideName(name));
     this.setAside = this.#setAside.read();
     this.#autosave = new Autosave({
       timers,

@@ -42,7 +42,7 @@ async function inherit({ server, tab, desk }: RestoreOptions): Promise<void> {
   if (taken.outcome === 'Done' && 'receipt' in taken && taken.receipt.etag === desk.stored!.etag) desk.leased(taken.receipt);
 }
 
-async function isOurs(record: TypedRecord, { tab, timers }: RestoreOptions): Promise<boolean> {
+export async function isOurs(record: TypedRecord, { tab, timers }: Pick<RestoreOptions, 'tab' | 'timers'>): Promise<boolean> {
   if (record.holder === tab.id) return true;
   return await tab.isClosed(record.holder) ?? timers.wall() - record.touchedAt > ABANDONED_MS;
 }

@@ -12,6 +12,8 @@ import type {
 
 export type SessionPath = { project: string; study: string; form: string };
 
+export const sessionUrl = (path: SessionPath): string => pathOf('/v1/projects/{project}/studies/{study}/forms/{form}/session', path);
+
 export type SubmitBody = SaveRequest | FixRequest | UpgradeRequest | WithdrawRequest;
 
 /** Session and draft as they are together; null: there is none. missing: the service's word for that there is no draft. */
@@ -26,7 +28,7 @@ export class DraftServer {
   readonly #random: () => number;
 
   constructor(wire: Wire, commands: Commands, random: () => number, path: SessionPath) {
-    this.base = pathOf('/v1/projects/{project}/studies/{study}/forms/{form}/session', path);
+    this.base = sessionUrl(path);
     this.#wire = wire;
     this.#commands = commands;
     this.#random = random;

@@ -1,0 +1,47 @@
+// The forms and comparisons with input that the server does not have.
+import { useEffect, useState } from 'preact/hooks';
+import type { ProjectApi } from '../api';
+import { discardUnsentResolution, unsentResolutions } from '../conflicts/resolution-draft';
+import { draftsClosed } from './hold-draft';
+
+export type Unsent = { page: 'extract' | 'reconcile'; study: string; form: string; isInOtherTab?: boolean };
+
+/** Longer than a working autosave takes, so that ordinary typing raises no warning. */
+const GRACE_MS = 2000;
+
+async function list({ client, project }: ProjectApi): Promise<Unsent[]> {
+  return [
+    ...(await client.unsentDrafts.list(project)).map((ids): Unsent => ({ ...ids, page: 'extract' })),
+    ...unsentResolutions(client.personalStore).map((ids): Unsent => ({ ...ids, page: 'reconcile' })),
+  ];
+}
+
+/** Looks on mount, and when another tab changes the storage. */
+export function useUnsent(api: ProjectApi) {
+  const [unsent, setUnsent] = useState<Unsent[]>([]);
+  const refresh = () => list(api).then(setUnsent);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    function refreshLater() {
+      clearTimeout(timer);
+      timer = setTimeout(() => void refresh(), GRACE_MS);
+    }
+    void draftsClosed().then(refresh);
+    // The last write of the page that was left may hang.
+    refreshLater();
+    addEventListener('storage', refreshLater);
+    return () => {
+      clearTimeout(timer);
+      removeEventListener('storage', refreshLater);
+    };
+  }, [api]);
+
+  async function discard({ page, study, form }: Unsent) {
+    // A write that is still under way would store the input again.
+    await draftsClosed();
+    if (page === 'extract') api.client.unsentDrafts.discard({ project: api.project, study, form });
+    else discardUnsentResolution(api.client.personalStore, { study, form });
+    await refresh();
+  }
+  return { unsent, discard };
+}
