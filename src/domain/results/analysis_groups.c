@@ -1,11 +1,31 @@
 #include "evidenced/domain/results/analysis_groups.h"
 
 #include <assert.h>
+#include <utf8proc.h>
+
+/* Takes the first character off the text. An invalid byte equals only itself. */
+static int32_t take_lowered(struct evd_text *text) {
+    assert(text->size_bytes > 0);
+    const uint8_t *bytes = (const uint8_t *)text->bytes;
+    int32_t code;
+    utf8proc_ssize_t size = utf8proc_iterate(bytes, (utf8proc_ssize_t)text->size_bytes, &code);
+    size_t taken = size > 0 ? (size_t)size : 1;
+    text->bytes += taken;
+    text->size_bytes -= taken;
+    return size > 0 ? utf8proc_tolower(code) : -bytes[0];
+}
+
+/* As R's tolower. Case folding would also join the micro sign with mu, which analysis.R pools separately. */
+static bool is_same_unit(struct evd_text a, struct evd_text b) {
+    while (a.size_bytes > 0 && b.size_bytes > 0)
+        if (take_lowered(&a) != take_lowered(&b)) return false;
+    return a.size_bytes == b.size_bytes;
+}
 
 static bool is_group_of(const struct evd_analysis_group *group, enum evd_result_type type,
                         struct evd_result_subject subject, struct evd_text unit) {
     return group->type == type && evd_text_equal(group->outcome, subject.outcome) &&
-           evd_text_equal(group->time, subject.time) && evd_text_equal_ignoring_case(group->unit, unit);
+           evd_text_equal(group->time, subject.time) && is_same_unit(group->unit, unit);
 }
 
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,

@@ -130,7 +130,27 @@ START_TEST(groups_of_one_type_without_a_common_study_may_be_one) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: checks before publishing", groups_of_one_type_without_a_common_study_may_be_one,
+START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
+    static const struct {
+        const char *units[2];
+        size_t groups;
+    } table[] = {{{"mmHg", "MMHG"}, 1}, {{"År", "år"}, 1},           {{"ДНИ", "дни"}, 1},  {{"\u2126", "ω"}, 1},
+                 {{"år", "ar"}, 2},     {{"\u00b5g", "\u03bcg"}, 2}, {{"Maß", "MASS"}, 2}, {{"day", "days"}, 2}};
+    const struct evd_result_subject subject = {.outcome = EVD_TEXT("Stay"), .time = EVD_TEXT("")};
+    struct evd_arena memory = {.cap_bytes = SIZE_MAX};
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
+        struct evd_analysis_groups groups = {0};
+        for (uint8_t study = 1; study <= 2; study++)
+            evd_analysis_groups_add(&groups, (evd_uuid){{study}}, EVD_RESULT_CONTINUOUS, subject,
+                                    evd_text_from(table[i].units[study - 1]), &memory);
+        ck_assert_msg(groups.count == table[i].groups, "%s", table[i].units[0]);
+    }
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: checks before publishing", units_are_compared_in_lower_case_as_in_the_analysis_script,
+              groups_of_one_type_without_a_common_study_may_be_one,
               a_number_is_found_in_any_spelling_but_not_inside_another,
               a_retraction_needs_the_mark_of_a_publisher_or_database,
               an_id_covers_the_cases_beyond_the_limits_in_any_order)
