@@ -23481,7 +23481,8 @@ paths:
         - Reconciliation
       summary: Autosave my resolution
       description: |-
-        Stored without validation, even after the claim is lost. Safe to repeat.
+        Stored without validation, even after the claim is lost. Safe to repeat. A null `resolution` discards the draft, and the
+        comparison continues from the last Save or Complete.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -27949,7 +27950,8 @@ paths:
         - Stages
       summary: Read a change request
       description: |-
-        With the requested change. For its requester and for administrators.
+        With the requested change. For its requester and for administrators. In a stage with a form, `sessionId` is the id of the
+        requester's session, whose `baseVersion` has the answers that the change leaves alone.
 
         Any role in the project may do this.
       parameters:
@@ -36730,6 +36732,10 @@ components:
         change:
           $ref: "#/components/schemas/RequestedChange"
           description: What to do.
+        sessionId:
+          type: string
+          format: uuid
+          description: The session's id.
     ChangeRequestPage:
       type: object
       description: One page of change requests.
@@ -46633,7 +46639,7 @@ components:
           format: uuid
           description: The task's `versionId` as the reconciler saw it.
         resolution:
-          $ref: "#/components/schemas/ResolutionInput"
+          $ref: "#/components/schemas/ResolutionInputOrNull"
           description: All of the reconciler's decisions so far.
       additionalProperties: false
     RecordExposuresRequest:
@@ -47176,6 +47182,60 @@ components:
             `inputEtag`.
     ResolutionInput:
       type: object
+      description: Decisions laid over the agreed answers.
+      required:
+        - answers
+      properties:
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerChangeInput"
+          description: Chosen values. Set `baseRevision` to null.
+        withdrawn:
+          type:
+            - array
+            - "null"
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerPlaceInput"
+          description: Answers to leave out, with everything below them.
+        pairs:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/InstancePairInput"
+          description: Instances that the reviewers named differently.
+        unpaired:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/UnpairingInput"
+          description: Instances that share a name but are not the same. They get new ids, which `pairs` may name.
+        inputEtag:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Of the comparison that it was made on. If that is not the current one, its new choices count as `changed`.
+        confirmed:
+          type:
+            - array
+            - "null"
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/AnswerPlaceInput"
+          description: Choices that were made or checked on that comparison, so their rows are no longer `changed`. Needs
+            `inputEtag`.
+      additionalProperties: false
+    ResolutionInputOrNull:
+      type:
+        - object
+        - "null"
       description: Decisions laid over the agreed answers.
       required:
         - answers

@@ -32,8 +32,8 @@ export class Reconciliation {
     }
   }
 
-  /** Store the draft and renew the claim. If it goes unanswered, repeat it with the same resolution. */
-  async autosave(resolution: Resolution, patience: Patience = {}): Promise<Fate> {
+  /** Store the draft and renew the claim; null discards the draft. If it goes unanswered, repeat it with the same resolution. */
+  async autosave(resolution: Resolution | null, patience: Patience = {}): Promise<Fate> {
     const { generation, draftEtag, baseVersion } = this.#bases;
     const fate = await attempt(this.#client.wire, {
       method: 'PUT', path: pathOf(`${TASK}/draft`, this.#path), headers: { 'Content-Type': 'application/json' },

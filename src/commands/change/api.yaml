@@ -17,7 +17,8 @@ operations:
     tag: Stages
     summary: Read a change request
     description: |
-      With the requested change. For its requester and for administrators.
+      With the requested change. For its requester and for administrators. In a stage with a form, `sessionId` is the id of the
+      requester's session, whose `baseVersion` has the answers that the change leaves alone.
     response: {request: *request, change: *change}
   ApproveChange:
     tag: Stages

@@ -4,6 +4,7 @@
  */
 #include "commands/change/views.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -166,6 +167,14 @@ static void body_read(struct evd_call *call) {
         ((struct change *)call->state)->body = body;
 }
 
+static void get_read(struct evd_call *call) {
+    body_read(call);
+    struct change *change = call->state;
+    if (change->record == NULL || evd_uuid_is_nil(change->record->form)) return;
+    EVD_WANT(call, STUDY, change->record->study, &change->study);
+    evd_reader_fetch(call);
+}
+
 static struct evd_outcome get_refuse(struct evd_call *call) {
     const struct change *change = call->state;
     if (change->record == NULL) return evd_outcome_of(EVD_NOT_FOUND);
@@ -175,8 +184,10 @@ static struct evd_outcome get_refuse(struct evd_call *call) {
 static void get_derive(struct evd_call *call) {
     const struct change *change = call->state;
     struct evd_change_request_view view = evd_change_request_view_of(change->record);
-    evd_call_receipt(call, &evd_type_change_request_details,
-                     &(struct evd_change_request_details){.request = &view, .change = change->body});
+    struct evd_change_request_details details = {.request = &view, .change = change->body};
+    if (change->study != NULL)
+        details.session = evd_study_session_id(change->study, change->record->form, change->record->requested_by);
+    evd_call_receipt(call, &evd_type_change_request_details, &details);
 }
 
 const struct evd_command evd_command_get_change_request = {
@@ -186,7 +197,7 @@ const struct evd_command evd_command_get_change_request = {
     .needs = EVD_CAN_READ,
     .commit = EVD_COMMIT_READ,
     .answer = &evd_type_change_request_details,
-    .read = body_read,
+    .read = get_read,
     .refuse = get_refuse,
     .derive = get_derive,
 };

@@ -63,7 +63,8 @@ operations:
     tag: Reconciliation
     summary: Autosave my resolution
     description: |
-      Stored without validation, even after the claim is lost. Safe to repeat.
+      Stored without validation, even after the claim is lost. Safe to repeat. A null `resolution` discards the draft, and the
+      comparison continues from the last Save or Complete.
     request: {generation: 1, draftEtag: 0, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
     response: {draftEtag: 1, claimHeld: true}
   SaveReconciliation:

@@ -55,14 +55,14 @@ static void keep_copy(struct evd_call *call, struct evd_resolution *resolution, 
     EVD_PUT_RECORD(call, reconciliation_draft, copy);
 }
 
-/* Autosave. The draft is personal, so it is stored even after the claim is lost. */
+/* Autosave. The draft is personal, so it is stored even after the claim is lost. A null resolution discards it. */
 
 static void autosave_read(struct evd_call *call) {
     const struct evd_reconciliation_draft_request *request = call->request;
     draft_read(call);
     const struct reconciling *state = call->state;
     const struct evd_gold_task *task = state->read.task;
-    if (task == NULL) return;
+    if (task == NULL || request->resolution == NULL) return;
     struct evd_resolution_basis basis = evd_task_basis(task);
     const struct evd_resolution_basis *own = state->draft->basis;
     /* A tab that still shows the draft's candidates goes on with them, so that its pairs can be carried over later. */
@@ -74,23 +74,25 @@ static void autosave_read(struct evd_call *call) {
 
 static bool is_repeated(struct evd_call *call, const struct evd_reconciliation_draft *draft) {
     const struct evd_reconciliation_draft_request *request = call->request;
-    if (draft->resolution == NULL || draft->base.version != request->draft_etag + 1) return false;
+    if (draft->base.version != request->draft_etag + 1) return false;
+    if (draft->resolution == NULL || request->resolution == NULL) return draft->resolution == request->resolution;
     return evd_bson_equal(&evd_type_resolution, draft->resolution, request->resolution, evd_call_arena(call));
 }
 
 static struct evd_outcome draft_refuse(struct evd_call *call) {
     const struct evd_reconciliation_draft_request *request = call->request;
     const struct reconciling *state = call->state;
-    struct evd_draft_content content = evd_resolution_content(request->resolution);
     if (state->read.task == NULL || state->read.task->generation == 0) return evd_outcome_of(EVD_NOT_FOUND);
     if (request->draft_etag != state->draft->base.version && !is_repeated(call, state->draft))
         return evd_stale_number(call, "draft", request->draft_etag, state->draft->base.version);
+    if (request->resolution == NULL) return evd_ok();
+    struct evd_draft_content content = evd_resolution_content(request->resolution);
     return evd_draft_refuse_size(call, &content);
 }
 
 static void draft_keep(struct evd_call *call) {
     const struct evd_reconciliation_draft_request *request = call->request;
-    keep_copy(call, request->resolution, request->base_version);
+    if (request->resolution != NULL) keep_copy(call, request->resolution, request->base_version);
 }
 
 static void draft_derive(struct evd_call *call) {
@@ -104,7 +106,7 @@ static void draft_derive(struct evd_call *call) {
     evd_call_receipt(call, &evd_type_reconciliation_draft_receipt, &receipt);
     if (is_repeated(call, state->draft)) return;
     state->draft->resolution = request->resolution;
-    state->draft->basis = EVD_CHANGE(call, resolution_basis, &state->based.basis);
+    state->draft->basis = request->resolution == NULL ? NULL : EVD_CHANGE(call, resolution_basis, &state->based.basis);
     state->draft->base_version = request->base_version;
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
     if (!receipt.claim_held || state->read.study->bulk_lock != NULL) return;
