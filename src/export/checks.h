@@ -24,7 +24,7 @@ struct evd_checks {
     int64_t as_of_ms;
     struct evd_uuids forms; /* published, and in a stage */
     size_t next_form;
-    struct evd_uuids reconcilers;
+    struct evd_uuids members; /* former ones too */
     bool is_flow_incomplete;
     struct evd_value after[2];  /* index values of the pass's last record; its id is in stream->part.after */
     struct evd_uuid_map paired; /* the studies of open duplicate pairs; each has a digest of its partners */
@@ -43,9 +43,17 @@ extern const struct evd_export_source evd_source_check_project, evd_source_check
     evd_source_check_gold, evd_source_check_results, evd_source_check_studies;
 extern const struct evd_result_format evd_checks_result_format;
 
-/** Notes the changes that reviewers and reconcilers have typed, but that this current gold lacks. Fetches. */
+struct evd_open_changes {
+    const struct evd_change_request *const *items;
+    size_t count;
+};
+
+/** The undecided change requests of the stages that have a form: the oldest EVD_LIMIT_PAGE of each. Fetches. */
+struct evd_open_changes evd_checks_read_open_changes(struct evd_call *call, const struct evd_workflow *workflow);
+
+/** Notes the changes that members have typed or requested, but that this current gold lacks. Fetches. */
 void evd_checks_note_corrections(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
-                                 const struct evd_gold_snapshot *gold);
+                                 const struct evd_gold_snapshot *gold, struct evd_open_changes requests);
 
 /** For the pass that names the studies: count this run's cases now. */
 void evd_checks_flush(struct evd_checks *checks);

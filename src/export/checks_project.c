@@ -1,5 +1,4 @@
 /* Checks of the project as a whole: the flow's warnings, closed screening, and the queue of duplicates. */
-#include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/screening/stopping.h"
 #include "evidenced/workflow/merge.h"
@@ -11,7 +10,7 @@ struct project_page {
     struct evd_flow_reads counted;
     const struct evd_form **forms;
     size_t form_count;
-    struct evd_uuids reconcilers;
+    struct evd_uuids members;
 };
 
 static struct evd_flow_reads check_flow(struct evd_call *call, struct evd_checks *checks) {
@@ -57,14 +56,14 @@ static bool uses_form(const struct evd_workflow *workflow, evd_uuid form) {
     return false;
 }
 
-static struct evd_uuids read_reconcilers(struct evd_call *call) {
+static struct evd_uuids read_members(struct evd_call *call) {
     const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
     const struct evd_membership *const *members;
     size_t count;
     evd_reader_scan(call, &scan, &members, &count);
-    struct evd_uuids found = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count), 0};
+    struct evd_uuids found = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count), count};
     for (size_t i = 0; i < count; i++)
-        if (evd_authority_has(members[i], EVD_CAN_SEE_OTHERS)) found.items[found.count++] = members[i]->investigator;
+        found.items[i] = members[i]->investigator;
     return found;
 }
 
@@ -79,7 +78,7 @@ static void project_read(struct evd_call *call, const struct evd_export_stream *
     for (size_t i = 0; i < page->form_count; i++)
         if (uses_form(workflow, page->forms[i]->base.id)) page->forms[used++] = page->forms[i];
     page->form_count = used;
-    page->reconcilers = read_reconcilers(call);
+    page->members = read_members(call);
 }
 
 static struct evd_outcome project_refuse(struct evd_call *call, struct evd_export_stream *stream) {
@@ -96,9 +95,8 @@ static bool project_write(struct evd_call *call, struct evd_export_stream *strea
     checks->forms = (struct evd_uuids){EVD_NEW_ARRAY(call->arena, evd_uuid, page->form_count), page->form_count};
     for (size_t i = 0; i < page->form_count; i++)
         checks->forms.items[i] = page->forms[i]->base.id;
-    checks->reconcilers = page->reconcilers;
-    checks->reconcilers.items =
-        evd_arena_copy(call->arena, page->reconcilers.items, page->reconcilers.count * sizeof(evd_uuid));
+    checks->members = page->members;
+    checks->members.items = evd_arena_copy(call->arena, page->members.items, page->members.count * sizeof(evd_uuid));
     return false;
 }
 

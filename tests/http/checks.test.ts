@@ -95,6 +95,74 @@ test('a correction is a finding until it is handed in or discarded', async () =>
   assert.deepEqual(await ofSecond(), ['goldDiffers 1']);
 });
 
+/** One study with gold, in which n = 100, and ways to correct it. */
+async function correcting() {
+  const made = await Extraction.done(daemon, 1), { review, pair: [ada] } = made, session = `${made.task(0)}/session`, holder = randomUUID();
+  await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
+  await approve(review);
+  const saved: Schemas['SessionView'] = await body(ada.get(session)), bases = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId };
+  const answers = (value: number) => [{ question: 'n', value, baseRevision: saved.answers.find(({ question }) => question === 'n')!.revision }];
+  const type = (value: number, etag: number, writeSeq = 1) =>
+    ada.ask('PUT', `${session}/draft`, { headers: { 'if-match': `"${etag}"` }, body: { ...bases, holder, writeSeq, content: { answers: answers(value) } } });
+  const details = async () => (await ofKind(review, 'unfinishedCorrection')).map(({ detail }) => detail);
+  return { made, review, ada, session, saved, holder, bases, answers, type, details };
+}
+
+test('a requested correction is said to wait for approval, with or without its draft', async () => {
+  const { review, ada, session, saved, holder, bases, answers, type, details } = await correcting(), stage = `${review.path}/stages/${review.stage}`;
+  const waits = 'Ada sent a change request, which waits for an administrator’s approval.';
+  await body(review.admin.finish(`${stage}/complete`, { body: {} }));
+  const { etag } = await body(type(44, saved.draftEtag!));
+  const change = { complete: { ...bases, draft: { etag, holder, writeSeq: 1 }, answers: answers(44) } };
+  const { id } = await body(ada.post(`${stage}/change-requests`, { studyId: review.studies[0], reason: 'An erratum', change }));
+  assert.equal((await body(review.admin.get(`${review.path}/change-requests/${id}`))).sessionId, saved.sessionId);
+  assert.deepEqual(await details(), [waits]);
+  const later = await body(type(45, etag, 2));
+  assert.deepEqual(await details(), [waits, 'Ada changed a completed form, and has not chosen Complete or Discard.']);
+  await body(ada.ask('DELETE', `${session}/draft`, { body: { holder, etag: later.etag } }));
+  assert.deepEqual(await details(), [waits]);
+  await body(review.admin.post(`${review.path}/change-requests/${id}/reject`, {}));
+  assert.deepEqual(await details(), []);
+});
+
+test('a conflict copy with another value is a finding, and its acceptance holds for every caller', async () => {
+  const { review, ada, session, type, details } = await correcting(), wrongEtag = 99;
+  assert.ok((await type(100, wrongEtag)).json.copyId);
+  assert.deepEqual(await details(), []);
+  const { copyId } = (await type(44, wrongEtag)).json;
+  assert.deepEqual(await details(), ['Ada has other answers set aside in a completed form, and has not chosen Restore or Discard copy.']);
+  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: (await checks(review)).findings[0]!.id, reason: 'A slip' }));
+  assert.deepEqual(await open(review, await review.member('reconciler')), []);
+  await body(ada.post(`${session}/draft/conflicts/${copyId}/discard`));
+  assert.deepEqual(await details(), []);
+});
+
+test('a former member’s comparison stays a finding until somebody publishes again', async () => {
+  const { made, review, details } = await correcting(), leaver = await review.member('reconciler');
+  const { generation, draftEtag, baseVersion } = (await start(leaver, made.task(0))).bases;
+  await body(leaver.ask('PUT', `${made.task(0)}/task/draft`, { body: { generation, draftEtag, baseVersion, resolution: choose({ n: 44 }) } }));
+  await body(leaver.post(`${made.task(0)}/task/release`, { generation }));
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: leaver.id, roles: [] }));
+  assert.match((await details()).join(), /changed the comparison, and can no longer publish it/);
+  await reconcile(review.admin, made.task(0), choose({}));
+  assert.deepEqual(await open(review), []);
+});
+
+test('discarding a comparison’s draft can be repeated, needs its etag, and leaves stale choices marked', async () => {
+  const { made, review: { admin }, details } = await correcting(), draft = `${made.task(0)}/task/draft`;
+  await reconcile(admin, made.task(0), choose({ n: 40 }));
+  await made.change(0, { n: 44 });
+  const { generation, draftEtag, baseVersion } = (await start(admin, made.task(0))).bases, bases = { generation, draftEtag, baseVersion };
+  const typed = await body(admin.ask('PUT', draft, { body: { ...bases, resolution: choose({ n: 41 }) } }));
+  await admin.refused('StaleBase', 'PUT', draft, { body: { ...bases, resolution: null } });
+  await admin.refused('Malformed', 'PUT', draft, { body: { ...bases, draftEtag: typed.draftEtag } });
+  assert.equal((await details()).length, 1);
+  const discard = () => body(admin.ask('PUT', draft, { body: { ...bases, draftEtag: typed.draftEtag, resolution: null } }));
+  assert.deepEqual(await discard(), await discard());
+  const { view } = await start(admin, made.task(0)), row = view.rows.find(({ question }) => question === 'n')!;
+  assert.deepEqual([await details(), view.draft, view.saved!.answers[0]!.value, row.changed], [[], undefined, 40, true]);
+});
+
 test('screening is checked without showing a blinded caller any vote', async () => {
   const { review, abstracts, fullText, ada, ben } = await Chain.ready(daemon, 1, 'dual'), blinded = await review.member('reviewer', 'reconciler');
   await body(abstracts.decide(ada, review.studies[0]!, 'exclude'));

@@ -32,7 +32,8 @@ void evd_checklist_add_fact(evd_uuid *digest, struct evd_text fact) {
 }
 
 static evd_uuid digest_of(const struct evd_checklist_case *observed, bool is_of_group) {
-    const struct evd_text parts[] = {evd_uuid_part(&observed->stage), evd_uuid_part(&observed->form), observed->detail,
+    const struct evd_text detail = observed->is_detail_by_role ? EVD_TEXT("") : observed->detail;
+    const struct evd_text parts[] = {evd_uuid_part(&observed->stage), evd_uuid_part(&observed->form), detail,
                                      evd_uuid_part(&observed->study), evd_uuid_part(&observed->facts)};
     return evd_uuid_derive(evd_checklist_kinds[observed->kind].name, parts, is_of_group ? 3 : 5);
 }

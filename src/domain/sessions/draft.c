@@ -162,6 +162,27 @@ bool evd_draft_overwrites(const struct evd_draft_content *over, const struct evd
     return false;
 }
 
+bool evd_draft_waits_for(const struct evd_session_draft *draft, evd_uuid author,
+                         const struct evd_change_request *request) {
+    return evd_uuid_equal(request->requested_by, author) && draft->last_activity <= request->requested_at;
+}
+
+bool evd_draft_changes_values(const struct evd_draft_content *content,
+                              const struct evd_annotation_revision *const *saved, size_t saved_count,
+                              struct evd_arena *arena) {
+    struct places places = places_of(content, NULL, 0, arena);
+    size_t repeated = 0;
+    for (size_t i = 0; i < saved_count; i++) {
+        const struct place wanted = {
+            .question = saved[i]->question, .path = saved[i]->path.items, .path_count = saved[i]->path.count};
+        const struct place *typed = find(places, wanted);
+        if (typed == NULL) continue;
+        if (typed->answer == NULL || !evd_answer_value_equal(&typed->answer->value, &saved[i]->value)) return true;
+        repeated++;
+    }
+    return content != NULL && repeated < content->answers.count;
+}
+
 struct evd_sha256 evd_draft_digest(const struct evd_draft_content *content, struct evd_arena *arena) {
     struct evd_image image = evd_bson_encode(&evd_type_draft_content, content, arena);
     return evd_sha256_of((const char *)image.bson, image.size_bytes);

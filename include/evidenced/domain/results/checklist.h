@@ -34,7 +34,8 @@ struct evd_checklist_case {
     enum evd_checklist_kind kind;
     evd_uuid stage, form, study;
     struct evd_text detail;
-    evd_uuid facts; /* a digest of whatever else it rests on */
+    evd_uuid facts;         /* a digest of whatever else it rests on */
+    bool is_detail_by_role; /* it differs between callers, so the id leaves it out */
 };
 
 struct evd_checklist_finding {

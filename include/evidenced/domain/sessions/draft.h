@@ -74,6 +74,15 @@ bool evd_draft_goes_beyond(const struct evd_draft_content *content, const struct
 bool evd_draft_overwrites(const struct evd_draft_content *over, const struct evd_draft_content *content,
                           struct evd_arena *arena);
 
+/** Did the draft's author send this open request, on its study and form, and type nothing since? */
+bool evd_draft_waits_for(const struct evd_session_draft *draft, evd_uuid author,
+                         const struct evd_change_request *request);
+
+/** Would the content add, change or withdraw a value of a version with these answers? Notes and quotes do not count. */
+bool evd_draft_changes_values(const struct evd_draft_content *content,
+                              const struct evd_annotation_revision *const *saved, size_t saved_count,
+                              struct evd_arena *arena);
+
 /** SHA-256 over it: equal exactly when the same is said in the same order. */
 struct evd_sha256 evd_draft_digest(const struct evd_draft_content *content, struct evd_arena *arena);
 

@@ -164,7 +164,35 @@ START_TEST(the_digest_is_of_everything_that_is_said) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: drafts", an_autosave_is_judged_by_holder_then_base_then_sequence_then_etag,
+START_TEST(a_draft_waits_for_its_authors_request_until_it_changes) {
+    const struct evd_change_request request = {.requested_by = left, .requested_at = NOW};
+    struct evd_session_draft draft = {.last_activity = NOW};
+    ck_assert(evd_draft_waits_for(&draft, left, &request));
+    ck_assert(!evd_draft_waits_for(&draft, right, &request));
+    draft.last_activity++;
+    ck_assert(!evd_draft_waits_for(&draft, left, &request));
+}
+END_TEST
+
+START_TEST(only_another_value_changes_a_version) {
+    static const struct {
+        const char *question, *value; /* no value: withdrawn */
+        bool changes;
+    } table[] = {{"a", "1", false}, {"a", "2", true}, {"a", NULL, true}, {"b", "1", true}, {"b", NULL, false}};
+    const struct evd_annotation_revision revision = {.question = EVD_TEXT("a"), .value = change("a", "1").value};
+    const struct evd_annotation_revision *saved = &revision;
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
+        bool is_withdrawn = table[i].value == NULL;
+        struct evd_answer_change answer = change(table[i].question, is_withdrawn ? "" : table[i].value);
+        struct evd_answer_place withdrawn = place(table[i].question);
+        struct evd_draft_content typed = content(&answer, !is_withdrawn, &withdrawn, is_withdrawn);
+        ck_assert_msg(evd_draft_changes_values(&typed, &saved, 1, &arena) == table[i].changes, "line %zu", i);
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: drafts", a_draft_waits_for_its_authors_request_until_it_changes,
+              only_another_value_changes_a_version, an_autosave_is_judged_by_holder_then_base_then_sequence_then_etag,
               a_draft_nobody_holds_is_anybodys, changes_are_laid_over_place_by_place,
               places_are_told_apart_by_question_and_path, what_is_left_out_is_found_and_what_is_said_again_is_not,
               the_digest_is_of_everything_that_is_said)
