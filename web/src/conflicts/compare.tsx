@@ -27,6 +27,7 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
   const autosave = new ResolutionDraft({
     task: new Reconciliation(api.client, api.project, comparison),
     stored: (draftIsCurrent && draft) || saved || { answers: [] },
+    isDraft: draftIsCurrent && Boolean(draft),
     inputEtag,
     store: api.client.personalStore,
     name: storedName(ids),
@@ -80,6 +81,12 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   function restore(earlier: Resolution) {
     autosave.discardSetAside();
     return replace(restored(earlier));
+  }
+
+  async function discard() {
+    form.cursor.forgetFill();
+    await autosave.discard();
+    await reopen();
   }
 
   async function publish() {
@@ -147,6 +154,16 @@ function Editor({ stage, opened, reopen }: EditorProps) {
           </Button>
         )}
         <div class="row tight">
+          {autosave.hasChanges && (
+            <Button
+              action={action}
+              kind="quiet"
+              confirm="Discard the choices that you have not published?"
+              onClick={discard}
+            >
+              Discard
+            </Button>
+          )}
           <Button action={action} onClick={release}>
             Leave for later
           </Button>

@@ -19,6 +19,8 @@ type Unsent = { resolution: Resolution; inputEtag: string; bases: string[] };
 type Options = {
   task: Reconciliation;
   stored: Resolution;
+  /** `stored` is the reconciler's draft, not what was last published. */
+  isDraft?: boolean;
   inputEtag: string;
   store: TextStore;
   name: string;
@@ -52,6 +54,8 @@ export class ResolutionDraft {
   setAside: Resolution | null;
   error: unknown = null;
   claimHeld = true;
+  /** Since the last Publish, here or in the server's draft. */
+  hasChanges: boolean;
   onChange = (): void => undefined;
   readonly #inputEtag: string;
   readonly #unsent: BrowserCopy<Unsent>;
@@ -63,8 +67,9 @@ export class ResolutionDraft {
   /** The server refused it, so only an edit or a flush sends again. */
   #refused: Resolution | null = null;
 
-  constructor({ task, stored, inputEtag, store, name, timers }: Options) {
+  constructor({ task, stored, isDraft = false, inputEtag, store, name, timers }: Options) {
     this.task = task;
+    this.hasChanges = isDraft;
     this.resolution = this.#stored = { ...stored, inputEtag };
     this.#inputEtag = inputEtag;
     this.#unsent = new BrowserCopy(store, name);
@@ -112,6 +117,7 @@ export class ResolutionDraft {
 
   set(resolution: Resolution): void {
     this.resolution = resolution;
+    this.hasChanges = true;
     this.#storeInBrowser();
     this.#autosave.schedule();
     this.onChange();
@@ -126,6 +132,18 @@ export class ResolutionDraft {
   async send(): Promise<void> {
     await this.flush();
     if (this.error) throw this.error;
+  }
+
+  /** Deletes the server's draft and what is unsent. Read the comparison again afterwards. */
+  async discard(): Promise<void> {
+    // A write whose response was lost may have changed the draft's etag.
+    if (this.#unconfirmed) await this.flush();
+    await this.#autosave.turn(async () => {
+      bodyOf(await this.task.autosave(null, { patienceMs: RETRY_MS }));
+      this.#stored = this.resolution;
+      this.#unconfirmed = this.error = null;
+      this.#storeInBrowser();
+    });
   }
 
   wake(): void {
@@ -145,7 +163,7 @@ export class ResolutionDraft {
   #status(): DraftStatus {
     if (this.error) return this.#unconfirmed ? 'offline' : 'refused';
     if (this.#isDirty) return 'dirty';
-    return this.resolution.answers.length > 0 || this.resolution.withdrawn?.length ? 'saved' : 'idle';
+    return this.hasChanges ? 'saved' : 'idle';
   }
 
   #storeInBrowser(): void {
