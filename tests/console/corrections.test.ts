@@ -1,8 +1,11 @@
 // Corrections on their way to the results: unsent, waiting for approval, or discarded.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
 import { Extraction } from '../http/support/extraction.js';
 import { approve } from '../http/support/gold.js';
+import { flatten, outcomeTables } from '../http/support/results.js';
+import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
@@ -21,10 +24,9 @@ async function typeOfflineAndLeave(page: Page, value: string) {
   await leaveFor(page, 'Studies');
   await sees(page, UNSENT);
   // Ends the last attempts, which would otherwise succeed once the connection is back.
-  const url = page.url();
-  await page.goto('about:blank');
+  await page.reload();
   await page.unrouteAll();
-  await page.goto(url);
+  await page.reload();
 }
 
 for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) {
@@ -48,3 +50,51 @@ for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) 
     assert.equal(await textbox(page, 'Participants').inputValue(), '44');
   });
 }
+
+story('discarding a comparison brings back the final answers and clears the finding', async () => {
+  const { review } = await Extraction.done(daemon, 1);
+  const findings = async () => (await body(review.admin.get(`${review.path}/checks`))).open;
+  await approve(review);
+  const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+  for (const value of ['44', '45']) {
+    await textbox(page, 'Participants').fill(value);
+    await sees(page, 'Draft saved');
+    assert.equal(await findings(), 1);
+    if (value === '45') await page.reload();
+    else await audit(page, 'comparison-discard');
+    await click(page, 'Discard');
+    await sees(page, 'No changes');
+    assert.deepEqual([await textbox(page, 'Participants').inputValue(), await findings()], ['100', 0]);
+  }
+});
+
+story('a finding, a query and a change request name the outcome and the arm', async () => {
+  const review = await Review.create(daemon), ben = await review.member('reviewer'), project = `/projects/${review.project}`;
+  await review.addForm({ target: 1 }, OUTCOMES.definition.questions);
+  await review.addStudies([{ title: 'Aspirin after stroke' }]);
+  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '16 died' }], ids = `${review.stage}/${review.studies[0]}`;
+  const answers = flatten(outcomeTables([[{ outcome: 'Death', format: 'events' }, { events: 61, participants: 90 }, { events: 20, participants: 91 }]]))
+    .map(answer => answer.value === 61 ? { ...answer, quotes } : answer);
+  await body(ben.post(`${review.session()}/complete`, review.body({}, { answers })));
+  await approve(review);
+  await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
+  const lead = await open(review.admin, `${project}/checks`), page = await open(ben, `${project}/queries/${ids}`);
+  await sees(lead, 'Events, Drug, Result, 1 year, Death: 61 is not in');
+  await sees(page, 'Events (Death, 1 year, Drug): 61');
+
+  await page.goto(`${daemon.api}/app/#${project}/extract/${ids}`);
+  const numbers = page.getByRole('table', { name: 'Death' }).locator('.number input');
+  await numbers.first().fill('16');
+  await numbers.last().fill('');
+  await click(page, 'Complete');
+  await click(page, 'Request a change');
+  await sees(page, 'Events (Death, 1 year, Drug): 16 (was 61)');
+  await page.getByLabel('Why is it needed?').fill('Swapped digits');
+  await click(page, 'Send the request');
+  await sees(page, '“Swapped digits”');
+  await visit(lead, 'Inbox');
+  await click(lead, 'Change requests');
+  await sees(lead, 'Events (Death, 1 year, Drug): 16 (was 61)');
+  await sees(lead, 'n (Death, 1 year, Placebo): 91 is removed');
+  await audit(lead, 'change-request');
+});

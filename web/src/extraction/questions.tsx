@@ -108,7 +108,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
 export function SubmitError({ error, tree }: { error: unknown; tree: FormTree }) {
   const errors = answerErrors(error);
   const elsewhere = errors.filter((found) => found.code !== 'required' && !tree.asks(found));
-  const texts = elsewhere.map((found) => (found.question ? `${tree.label(found)}: ` : '') + found.message);
+  const texts = elsewhere.map((found) => (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message);
   if (errors.length === 0) return <ErrorNote error={error} />;
   return (
     <ErrorNote error={[...new Set(texts)].slice(0, 5).join(' ') || 'Check the marked questions, then try again.'} />

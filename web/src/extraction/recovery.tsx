@@ -2,6 +2,7 @@
 import type { Draft, Shown } from '@evidenced/client';
 import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
+import { RemovalText } from './removal-text';
 import { contentOf, type Answer, type FormTree } from './tree';
 import { Button } from '../ui/controls';
 import { dateTime } from '../ui/format';
@@ -17,7 +18,7 @@ const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) =>
   <ul>
     {answers.map((answer) => (
       <li>
-        {tree.label(answer)}: <b>{tree.describe(answer)}</b> {answer.notes}
+        {tree.fullLabel(answer)}: <b>{tree.describe(answer)}</b> {answer.notes}
         {answer.quotes?.map(({ page, text }) => ` “${text}” (page ${page})`)}
       </li>
     ))}
@@ -66,17 +67,21 @@ export function ConflictCopies({ draft, tree, action }: Props) {
       ),
     [draft, draft.state.canEdit, action.busy],
   );
+  const named = useMemo(
+    () => copies.value?.map(({ content }) => tree.withAnswers(content?.answers ?? [])) ?? [],
+    [tree, copies.value],
+  );
   const differs = (answer: Answer) => contentOf(answer) !== contentOf(draft.shown(answer));
   return (
     <>
-      {copies.value?.map(({ copy, content }) => (
+      {copies.value?.map(({ copy, content }, at) => (
         <Note key={copy.id} tone="warn">
           <div class="grow">
             A copy of your input was set aside on {dateTime(copy.keptAt)}. Restoring it keeps a copy of what it
             replaces.
-            <AnswerList tree={tree} answers={content?.answers.filter(differs) ?? []} />
+            <AnswerList tree={named[at]!} answers={content?.answers.filter(differs) ?? []} />
             {content?.withdrawn?.map((place) => (
-              <p>{tree.label(place)}: cleared</p>
+              <RemovalText place={place} tree={tree} />
             ))}
           </div>
           <Button action={action} disabled={!draft.state.canEdit} onClick={() => draft.copies.adopt(copy).then(ok)}>

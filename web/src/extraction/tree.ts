@@ -181,6 +181,20 @@ export class FormTree {
     return this.questions.get(place.question)?.label ?? 'A removed question';
   }
 
+  /** "Events (Death, 1 year, Aspirin)", for an answer that is shown outside its form. */
+  fullLabel(place: Place): string {
+    const names = this.namesOn((place.path ?? []).filter(({ question }) => question !== place.question)).filter(
+      Boolean,
+    );
+    return this.label(place) + (names.length > 0 ? ` (${names.join(', ')})` : '');
+  }
+
+  /** Changes name only what they change, so they are described by a tree that has the other answers too. */
+  withAnswers(answers: Answer[]): FormTree {
+    const merged = new Map([...this.answers, ...answers].map((answer) => [keyOf(answer), answer]));
+    return new FormTree([...this.questions.values()], [...merged.values()]);
+  }
+
   /** What can be chosen. For a reference, these are the instances of its target among `answers`. */
   options(question: Question, answers = this.instances(question.target ?? '')): Option[] {
     if (question.kind !== 'reference') return question.options ?? [];

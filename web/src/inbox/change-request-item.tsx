@@ -27,7 +27,9 @@ export function ChangeRequestItem({ stage, request, onDecided }: Props) {
     <>
       <div class="grow stack tight">
         {request.studyId && <StudyLink study={request.studyId} />}
-        {details.value && <ChangeSummary stage={stage} change={details.value.change} />}
+        {details.value && (
+          <ChangeSummary stage={stage} session={details.value.sessionId} change={details.value.change} />
+        )}
         <p class="lines">“{request.reason}”</p>
         <small>
           {hasRole('admin') && `${nameOf(request.requestedBy, members)}, `}

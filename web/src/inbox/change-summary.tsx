@@ -1,9 +1,8 @@
 // What a change request would do, in words.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../context';
-import { FormTree } from '../extraction/tree';
 import { useRead } from '../ui/query';
-import { AnswerText } from '../extraction/answer-text';
+import { ChangedAnswers } from './changed-answers';
 
 type Change = Schemas['RequestedChange'];
 
@@ -21,7 +20,10 @@ const ACTIONS: Record<keyof Change, string> = {
   settings: 'Change the stage’s settings',
 };
 
-export function ChangeSummary({ stage, change }: { stage: Schemas['StageView']; change: Change }) {
+/** `session` is the requester's. */
+type Props = { stage: Schemas['StageView']; session?: string; change: Change };
+
+export function ChangeSummary({ stage, session, change }: Props) {
   const { api } = useProject();
   const kind = (Object.keys(ACTIONS) as (keyof Change)[]).find((name) => change[name]);
   const vote = change.decide ?? change.adjudicate ?? change.completeAndDecide?.decide;
@@ -31,13 +33,7 @@ export function ChangeSummary({ stage, change }: { stage: Schemas['StageView']; 
     () => api.get('/profiles/{profile}', { profile: stage.profileId! }),
     { enabled: Boolean(vote?.reason) },
   );
-  const questions = useRead(
-    ['questions of version', stage.formId, saved?.formVersion],
-    () => api.questions(stage.formId!, saved!.formVersion),
-    { enabled: Boolean(saved) },
-  );
   const reason = profile.value?.definition?.exclusionReasons?.find(({ id }) => id === vote?.reason);
-  const tree = saved && questions.value && new FormTree(questions.value, saved.answers);
   return (
     <div>
       <p>
@@ -45,13 +41,7 @@ export function ChangeSummary({ stage, change }: { stage: Schemas['StageView']; 
         {vote && ` to ${vote.decision}`}
         {reason && `: ${reason.label}`}
       </p>
-      {tree && saved.answers.map((answer) => <AnswerText answer={answer} tree={tree} />)}
-      {tree &&
-        saved.withdrawn?.map((place) => (
-          <p>
-            {tree.label(place)}: <em>removed</em>
-          </p>
-        ))}
+      {saved && <ChangedAnswers form={stage.formId!} session={session} change={saved} />}
     </div>
   );
 }

@@ -12,7 +12,7 @@ import { ChangeSummary } from './change-summary';
 import { StudyLink } from '../ui/study-link';
 
 type Props = { stage: Schemas['StageView']; study: string };
-type Option = { label: string; change: Schemas['RequestedChange'] };
+type Option = { label: string; change: Schemas['RequestedChange']; session?: string };
 
 async function voteOptions(api: ProjectApi, study: string, profile: string): Promise<Option[]> {
   const [{ own }, { definition, publishedVersion }] = await Promise.all([
@@ -44,7 +44,11 @@ async function formOptions(api: ProjectApi, { stage, study }: Props, form: strin
   if (typed?.content && typed.formVersion) {
     const { baseVersion, formVersion, content } = typed;
     const complete = { ...content, stage: stage.id, baseVersion, formVersion, draft };
-    options.push({ label: 'Complete my form with the changes that I typed', change: { complete } });
+    options.push({
+      label: 'Complete my form with the changes that I typed',
+      change: { complete },
+      session: typed.sessionId,
+    });
   }
   if (session?.versionId && session.state !== 'withdrawn') {
     const withdraw = { stage: stage.id, baseVersion: session.versionId, draft };
@@ -61,7 +65,7 @@ export function RequestChangePage({ stage, study }: Props) {
     ...(stage.profileId ? await voteOptions(api, study, stage.profileId) : []),
     ...(stage.formId ? await formOptions(api, { stage, study }, stage.formId) : []),
   ]);
-  const change = options.value?.[chosen]?.change;
+  const { change, session } = options.value?.[chosen] ?? {};
 
   async function send(data: FormData) {
     const request = { studyId: study, reason: textOf(data, 'reason'), change: change! };
@@ -88,7 +92,7 @@ export function RequestChangePage({ stage, study }: Props) {
                     ))}
                   </select>
                 </Field>
-                {change.complete && <ChangeSummary stage={stage} change={change} />}
+                {change.complete && <ChangeSummary stage={stage} session={session} change={change} />}
                 <Field label="Why is it needed?">
                   <textarea name="reason" rows={2} required />
                 </Field>
