@@ -19,11 +19,33 @@ type Unsent = { resolution: Resolution; inputEtag: string; bases: string[] };
 type Options = {
   task: Reconciliation;
   stored: Resolution;
+  /** `stored` is the reconciler's draft, not what was last published. */
+  isDraft?: boolean;
   inputEtag: string;
   store: TextStore;
   name: string;
   timers: Timers;
 };
+
+type TaskIds = { study: string; form: string };
+
+export const storedName = ({ study, form }: TaskIds): string => `reconciliation ${study} ${form}`;
+const setAsideName = (name: string) => `${name} set aside`;
+
+/** The comparisons, of any project, with choices that only this browser has. */
+export function unsentResolutions(store: TextStore): TaskIds[] {
+  const found = new Map<string, TaskIds>();
+  for (const name of store.names().sort()) {
+    const match = /^reconciliation (\S+) (\S+)/.exec(name);
+    if (match) found.set(match[0], { study: match[1]!, form: match[2]! });
+  }
+  return [...found.values()];
+}
+
+export function discardUnsentResolution(store: TextStore, ids: TaskIds): void {
+  store.remove(storedName(ids));
+  store.remove(setAsideName(storedName(ids)));
+}
 
 export class ResolutionDraft {
   readonly task: Reconciliation;
@@ -32,6 +54,8 @@ export class ResolutionDraft {
   setAside: Resolution | null;
   error: unknown = null;
   claimHeld = true;
+  /** Since the last Publish, here or in the server's draft. */
+  hasChanges: boolean;
   onChange = (): void => undefined;
   readonly #inputEtag: string;
   readonly #unsent: BrowserCopy<Unsent>;
@@ -43,12 +67,13 @@ export class ResolutionDraft {
   /** The server refused it, so only an edit or a flush sends again. */
   #refused: Resolution | null = null;
 
-  constructor({ task, stored, inputEtag, store, name, timers }: Options) {
+  constructor({ task, stored, isDraft = false, inputEtag, store, name, timers }: Options) {
     this.task = task;
+    this.hasChanges = isDraft;
     this.resolution = this.#stored = { ...stored, inputEtag };
     this.#inputEtag = inputEtag;
     this.#unsent = new BrowserCopy(store, name);
-    this.#setAside = new BrowserCopy(store, `${name} set aside`);
+    this.#setAside = new BrowserCopy(store, setAsideName(name));
     this.setAside = this.#setAside.read();
     this.#autosave = new Autosave({
       timers,
@@ -92,6 +117,7 @@ export class ResolutionDraft {
 
   set(resolution: Resolution): void {
     this.resolution = resolution;
+    this.hasChanges = true;
     this.#storeInBrowser();
     this.#autosave.schedule();
     this.onChange();
@@ -106,6 +132,18 @@ export class ResolutionDraft {
   async send(): Promise<void> {
     await this.flush();
     if (this.error) throw this.error;
+  }
+
+  /** Deletes the server's draft and what is unsent. Read the comparison again afterwards. */
+  async discard(): Promise<void> {
+    // A write whose response was lost may have changed the draft's etag.
+    if (this.#unconfirmed) await this.flush();
+    await this.#autosave.turn(async () => {
+      bodyOf(await this.task.autosave(null, { patienceMs: RETRY_MS }));
+      this.#stored = this.resolution;
+      this.#unconfirmed = this.error = null;
+      this.#storeInBrowser();
+    });
   }
 
   wake(): void {
@@ -125,7 +163,7 @@ export class ResolutionDraft {
   #status(): DraftStatus {
     if (this.error) return this.#unconfirmed ? 'offline' : 'refused';
     if (this.#isDirty) return 'dirty';
-    return this.resolution.answers.length > 0 || this.resolution.withdrawn?.length ? 'saved' : 'idle';
+    return this.hasChanges ? 'saved' : 'idle';
   }
 
   #storeInBrowser(): void {
