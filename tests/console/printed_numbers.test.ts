@@ -42,7 +42,7 @@ test('raised or lowered digits are no number, wherever they stand', () => {
 test('a selection that starts or ends inside a number names all of it', () => {
   for (const [page, whole] of [
     ['−«7»·5 (3·4)', '−7·5'], ['-«0.5 (3.4)»', '-0.5'], ['(–«0.5» to 1)', '–0.5'], ['−| |«0.5»', '− 0.5'], ['(– «0.5»', '– 0.5'], ['p .«45»', '.45'],
-    ['«62/13»,598', '13,598'], ['«12»3', '123'], ['«0»|.|5', '0.5'], ['«7».|5', '7.5'], ['«7»|\u22c5|5', '7·5'], ['7 · «5»', '7 · 5'],
+    ['«62/13»,598', '13,598'], ['«12»3', '123'], ['«0»|.|5', '0.5'], ['«7»|\u22c5|5', '7·5'], ['7 · «5»', '7 · 5'],
     ['\u2010«7»', '-7'], ['«1.2»e-3', '1.2e-3'], ['1’«234»', '1’234'], ['#5|#-«7»', '-7'],
   ] as const) refuses(`Only a part of “${whole}”`, page);
 });
@@ -55,11 +55,11 @@ test('a whole number is selected beside a range, a footnote mark or a full stop'
 });
 
 test('the font may change at a sign or a decimal point', () => {
-  accepts({ '«−|7|·|5»': '−7·5', '«−|7|\u22c5|5»': '−7·5', '«\u2012|7|\u2219|5»': '-7·5', '«2|.|5»': '2.5', '«7.|5»': '7.5', '«7|⇑.|5»': '7.5', '«1,|234»': '1,234' });
+  accepts({ '«−|7|·|5»': '−7·5', '«−|7|\u22c5|5»': '−7·5', '«\u2012|7|\u2219|5»': '-7·5', '«2|.|5»': '2.5', '«7|⇑.|5»': '7.5', '«1|,|234»': '1,234' });
 });
 
-test('a glyph that may be a sign is not guessed at', () => {
-  refuses('font changes', '«2|0.5»', '2|«0.5»', '«2»|0.5', '«2|.5»', '«12.1|6|3»');
+test('a glyph that may be a sign or a footnote mark is not guessed at', () => {
+  refuses('font changes', '«2|0.5»', '2|«0.5»', '«2»|0.5', '«2|.5»', '«12.1|6|3»', '«40.|12»', '«7».|5', '«1,|234»');
   refuses('cannot be copied', '«\u0002|0.5»', '\u0002|«0.5»', '«\u0002| |0.5»', '\u0002| |«0.5»', '«7»|\uf0d7|5');
 });
 

@@ -24,8 +24,11 @@ const withUsualSigns = (text: string): string =>
     .replace(/[\u2010-\u2012\ufe63\uff0d](?= ?[.·]?\d)/g, '-')
     .replace(UNKNOWN_BEFORE_NUMBER, '\ufffd');
 
-/** Some symbol fonts call their minus sign “2” and their ± “6”, so digits in two fonts may not be one number. */
-const mayHideSign = (before: Run, after: Run): boolean =>
+/**
+ * Digits in two fonts may not be one number. Some symbol fonts call their minus sign “2” and their ± “6”, and a font of
+ * footnote marks has its raised digits at full size on the baseline.
+ */
+const changesFont = (before: Run, after: Run): boolean =>
   /^\d/.test(after.text) || (before.text === '2' && /^\.\d/.test(after.text));
 
 /** One for each offset of the page's text. */
@@ -40,12 +43,12 @@ function charactersOf({ text, runs }: PrintedPage): Character[] {
   }
   for (const [at, after] of runs.entries()) {
     const before = runs[at - 1];
-    if (!before || !/\d$/.test(before.text)) continue;
+    if (!before || !/\d[.,]?$/.test(before.text)) continue;
     const between = text.slice(endOf(before), after.start);
     if (between.includes('\n')) continue;
     const first = characters[after.start]!;
     if (/^[-−–]?\.?\d/.test(after.text) && areColumns(runs, before, after)) first.text = `\t${first.text}`;
-    else if (!between && mayHideSign(before, after)) first.isMarked = true;
+    else if (!between && changesFont(before, after)) first.isMarked = true;
   }
   return characters;
 }
@@ -79,7 +82,7 @@ function numberProblem(characters: Character[], start: number, end: number): str
   if (text.includes('\ufffd'))
     return 'The PDF has a sign here that cannot be copied. Type the number as it is printed.';
   if ((cut ?? selected).some(({ isMarked }) => isMarked))
-    return 'The font changes between these digits, so one of them may be a sign. Type the number as it is printed.';
+    return 'The font changes between these digits, so some may be a sign or a footnote mark. Type the number as it is printed.';
   if (cut)
     return spacedNumberProblem(text) ?? `Only a part of “${text}” is selected. Select all of it, or type the number.`;
   // Unlike a spreadsheet, a PDF may have tabs between only some of its columns.
