@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Differences } from '../../web/src/conflicts/differences.js';
+import { suggestPairs } from '../../web/src/conflicts/resolution-pairs.js';
 
 const QUESTIONS: any[] = [
   { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' }, { id: 'time', label: 'Time', kind: 'text', unit: 'outcome', measures: 'time' },
@@ -22,4 +23,14 @@ test('pairing two outcomes carries over to their other time points, where there 
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B Sleep 8', 'A Pain 12', 'B VAS 16'), ['A Pain 8 = B VAS 8']);
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 8', 'A Pain 8', 'B VAS 4'), []);
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B VAS 8 again'), []);
+});
+
+test('equal numbers of participants suggest that two arms are one, but not two outcomes', () => {
+  function suggested(measures: string, ...counts: [number, number]): number {
+    const questions: any[] = [{ id: 'name', measures }, { id: 'events', measures: 'events' }, { id: 'n', measures: 'participants' }];
+    const rows: any[] = ['A', 'B'].flatMap((candidate, at) => Object.entries({ name: `By ${candidate}`, events: counts[at], n: 50 })
+      .map(([question, value]) => ({ question, path: [{ question: 'name', element: candidate }], values: [{ candidate, value }] })));
+    return suggestPairs(rows, questions).length;
+  }
+  assert.deepEqual([suggested('arm', 3, 9), suggested('outcome', 3, 9), suggested('time', 3, 9), suggested('outcome', 3, 3)], [1, 0, 0, 1]);
 });

@@ -68,7 +68,7 @@ class Run {
 
   async openPaired(): Promise<{ rows: Row[]; resolution: Resolution }> {
     const { rows, draft, saved, inputEtag } = await this.trial.open();
-    const resolution = { answers: [], ...(draft ?? saved), inputEtag }, suggested = suggestPairs(rows);
+    const resolution = { answers: [], ...(draft ?? saved), inputEtag }, suggested = suggestPairs(rows, QUESTIONS as Question[]);
     if (suggested.length === 0) return { rows, resolution };
     assert.ok(this.needsPairing, 'a pairing was lost');
     await this.trial.send('draft', suggested.reduce<Resolution>((all, [row, other]) => pair(all, row, other), resolution));

@@ -1,8 +1,11 @@
 // Which differently named instances are probably the same, judged by their numbers. Pure.
-import { elementOf, groupBy, nodeKeyOf } from '../extraction/tree';
+import { elementOf, groupBy, nodeKeyOf, type Question } from '../extraction/tree';
 import type { Row } from './resolution';
 
 type Match = { row: Row; other: Row; score: number };
+
+/** They tell arms apart, but are the same for all outcomes and time points. */
+const SIZES: Question['measures'][] = ['participants', 'personTime'];
 
 const numbersOf = ({ question, values }: Row): string[] =>
   values
@@ -41,8 +44,11 @@ const compete = (a: Match, b: Match): boolean =>
   (a.row === b.row && shareCandidate(a.other, b.other)) || (a.other === b.other && shareCandidate(a.row, b.row));
 
 /** Arguments for `pair`: instances that share at least half their numbers, and match nothing else as well. */
-export function suggestPairs(rows: Row[]): [Row, Row][] {
-  const numbers = numbersByInstance(rows);
+export function suggestPairs(rows: Row[], questions: Question[]): [Row, Row][] {
+  const measures = new Map(questions.map(({ id, measures }) => [id, measures]));
+  const all = numbersByInstance(rows);
+  const results = numbersByInstance(rows.filter(({ question }) => !SIZES.includes(measures.get(question))));
+  const evidenceOf = (row: Row) => (measures.get(row.question) === 'arm' ? all : results).get(elementOf(row)!);
   const instances = rows.filter((row) => elementOf(row) && !row.agreed && typeof row.values[0]?.value === 'string');
   const matches = [...groupBy(instances, nodeKeyOf).values()].flatMap((siblings) =>
     siblings.flatMap((row) =>
@@ -50,7 +56,7 @@ export function suggestPairs(rows: Row[]): [Row, Row][] {
         .filter((other) => firstLabel(other) < firstLabel(row) && !shareCandidate(row, other))
         // Namesakes that stand apart were separated, or belong to arms that are not paired yet.
         .filter((other) => other.values[0]!.value !== row.values[0]!.value)
-        .map((other) => ({ row, other, score: overlap(numbers.get(elementOf(row)!), numbers.get(elementOf(other)!)) }))
+        .map((other) => ({ row, other, score: overlap(evidenceOf(row), evidenceOf(other)) }))
         .filter(({ score }) => score >= 0.5),
     ),
   );

@@ -37,7 +37,7 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
     },
   });
   const differences = useMemo(() => new Differences(questions, rows, candidates, ownCandidate), [rows]);
-  const suggested = useMemo(() => suggestPairs(rows), [rows]);
+  const suggested = useMemo(() => suggestPairs(rows, questions), [rows]);
   const open = openKeys(rows, autosave.resolution);
   const decided = decidedKeys(autosave.resolution);
 
