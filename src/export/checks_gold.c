@@ -212,6 +212,11 @@ static void check_groups(struct evd_results_page *page) {
     struct evd_uuids studies = {0};
     struct evd_buffer names;
     evd_buffer_init(&names, page->arena, EVD_KIB);
+    if (groups->uncompared_count > 0) {
+        evd_buffer_print(&names, "Only the first %d were compared. Check the rest in the effect table (rows: %zu)",
+                         EVD_MOST_ANALYSIS_GROUPS, groups->uncompared_count);
+        EVD_LIST_PUT(page->arena, studies, NULL, &groups->uncompared_study);
+    }
     for (size_t i = 0; i < groups->count; i++) {
         const struct evd_analysis_group *group = groups->items[i];
         if (!evd_analysis_group_may_be_split(groups, i)) continue;

@@ -201,6 +201,12 @@ test('an outcome that one study names differently is a finding', async () => {
   }
   assert.deepEqual((await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail), ['Death (2 studies); Mortality (1 study)']);
   assert.ok((await open(review)).includes('splitAnalysis Berg Chen'));
+
+  await review.addStudies([{ title: 'Diaz', authors: 'Diaz', year: 2020 }]);
+  const outcome = { instances: Array.from({ length: 257 }, (_, at) => ({ outcome: `Harm ${at}`, events: 3 })) };
+  await complete(review, ada, review.studies.at(-1)!, { arm: { instances: [false, true].map(control => ({ arm: `${control}`, control, n: 50, outcome })) } });
+  await approve(review);
+  assert.match((await ofKind(review, 'splitAnalysis'))[0]!.detail!, /^Only the first 256 were compared.*\(rows: 3\); Death/);
 });
 
 test('means in another unit are a finding, but not a unit in capitals', async () => {

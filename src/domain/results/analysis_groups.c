@@ -36,7 +36,11 @@ void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study,
     unit = evd_text_cut(unit, EVD_LIMIT_NAME_BYTES);
     while (at < groups->count && !is_group_of(groups->items[at], type, subject, unit))
         at++;
-    if (at == EVD_MOST_ANALYSIS_GROUPS) return;
+    if (at == EVD_MOST_ANALYSIS_GROUPS) {
+        groups->uncompared_count++;
+        groups->uncompared_study = study;
+        return;
+    }
     if (at == groups->count) {
         const struct evd_analysis_group first = {.outcome = evd_text_copy(arena, subject.outcome),
                                                  .time = evd_text_copy(arena, subject.time),

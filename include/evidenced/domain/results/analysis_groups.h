@@ -9,7 +9,7 @@
 
 #include "evidenced/domain/results/effect_table.h"
 
-enum { EVD_MOST_ANALYSIS_GROUPS = 256 }; /* later ones are not compared */
+enum { EVD_MOST_ANALYSIS_GROUPS = 256 };
 
 struct evd_analysis_group {
     struct evd_text outcome, time;
@@ -24,6 +24,8 @@ struct evd_analysis_group {
 struct evd_analysis_groups {
     struct evd_analysis_group *items[EVD_MOST_ANALYSIS_GROUPS];
     size_t count;
+    size_t uncompared_count;   /* results whose group found no room */
+    evd_uuid uncompared_study; /* the study of the last of them */
 };
 
 /**
