@@ -16,7 +16,7 @@
     "ip|ir|lj|me|mi|mj|mo|mt|nu|og|pa|pc|pd|ph|pk|po|pp|ps|px|py|re|rh|rt|sc|sd|sn|st|su|td|th|tm|to|tr|tu|ul|ur|ve|"  \
     "vi"
 
-enum { CULPRIT_BYTES = 40, CJK_LEAD_BYTE = 0xE3 };
+enum { CULPRIT_BYTES = 40, CJK_LEAD_BYTE = 0xE3, SOFT_HYPHEN = 0xAD };
 
 void evd_search_fail(struct evd_search_source *source, struct evd_text culprit, const char *message) {
     if (source->error.position > 0) return;
@@ -24,12 +24,12 @@ void evd_search_fail(struct evd_search_source *source, struct evd_text culprit, 
     assert(offset <= source->text.size_bytes);
     struct evd_text shown = evd_text_cut(culprit, CULPRIT_BYTES);
     if (shown.size_bytes > 0) shown = evd_text_print(source->arena, "“" EVD_TEXT_FMT "” ", EVD_TEXT_ARG(shown));
-    source->error.position = evd_text_length((struct evd_text){source->text.bytes, offset}) + 1;
+    source->error.position = source->positions[offset];
     source->error.message = evd_text_print(source->arena, "At character %zu: " EVD_TEXT_FMT "%s",
                                            source->error.position, EVD_TEXT_ARG(shown), message);
 }
 
-/* What word processors and East Asian keyboards make of the syntax. One character each, so positions stay true. */
+/* What word processors and East Asian keyboards make of the syntax. */
 static int32_t plain_point(int32_t point) {
     utf8proc_category_t category = utf8proc_category(point);
     if (point >= 0xFF01 && point <= 0xFF5E) return point - 0xFF01 + '!';
@@ -40,21 +40,31 @@ static int32_t plain_point(int32_t point) {
     if (point == 0x3001) return ',';
     if (point == 0x2217 || point == 0x204E) return '*';
     if (category == UTF8PROC_CATEGORY_PD || point == 0x2212) return '-';
-    if (point == 0x200B || point == 0xFEFF) return ' ';
     return category >= UTF8PROC_CATEGORY_ZS && category <= UTF8PROC_CATEGORY_CC ? ' ' : point;
+}
+
+/* Invisible characters are dropped, except a soft hyphen that may end a line: the parser refuses that. */
+static bool is_dropped(int32_t point, struct evd_text rest) {
+    if (point == SOFT_HYPHEN && rest.size_bytes > 0 && strchr(" \t\r\n", rest.bytes[0]) != NULL) return false;
+    return utf8proc_category(point) == UTF8PROC_CATEGORY_CF;
 }
 
 static void set_text(struct evd_search_source *source, struct evd_text typed) {
     char *bytes = evd_arena_alloc(source->arena, EVD_SEARCH_QUERY_BYTES + 1);
+    uint16_t *positions = EVD_NEW_ARRAY(source->arena, uint16_t, EVD_SEARCH_QUERY_BYTES + 1), position = 1;
     size_t at = 0, size_bytes = 0;
-    while (at < typed.size_bytes) {
+    for (; at < typed.size_bytes; position++) {
         int32_t point;
         utf8proc_ssize_t size =
             utf8proc_iterate((const uint8_t *)typed.bytes + at, (utf8proc_ssize_t)(typed.size_bytes - at), &point);
         if (size <= 0 || at + (size_t)size > EVD_SEARCH_QUERY_BYTES) break;
-        size_bytes += (size_t)utf8proc_encode_char(plain_point(point), (uint8_t *)bytes + size_bytes);
         at += (size_t)size;
+        if (is_dropped(point, (struct evd_text){typed.bytes + at, typed.size_bytes - at})) continue;
+        for (size = utf8proc_encode_char(plain_point(point), (uint8_t *)bytes + size_bytes); size > 0; size--)
+            positions[size_bytes++] = position;
     }
+    positions[size_bytes] = position;
+    source->positions = positions;
     source->text = (struct evd_text){bytes, size_bytes};
     if (at < typed.size_bytes)
         evd_search_fail(source, (struct evd_text){bytes + size_bytes, 0}, "a query is at most 4,000 bytes of UTF-8.");

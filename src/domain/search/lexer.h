@@ -26,7 +26,8 @@ struct evd_search_token {
 };
 
 struct evd_search_source {
-    struct evd_text text; /* UTF-8, terminated, with ASCII for typographic quotation marks, dashes and spaces */
+    struct evd_text text;      /* UTF-8, terminated, with ASCII for typographic quotation marks, dashes and spaces */
+    const uint16_t *positions; /* for each byte of `text` and its end, the typed character that it is from, from 1 */
     struct evd_arena *arena;
     struct evd_search_error error; /* position 0: none */
 };

@@ -20,6 +20,10 @@ static bool is_letter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
+static bool is_line_end(char c) {
+    return c == '\r' || c == '\n';
+}
+
 /* Thai, kana, Han and Hangul. */
 static bool stands_alone(int32_t point) {
     return (point >= 0x0E00 && point <= 0x0E7F) || (point >= 0x3040 && point <= 0x9FFF) ||
@@ -37,7 +41,7 @@ static struct character read_punctuation(struct evd_text text) {
     if (at == 1 || at == text.size_bytes || text.bytes[at] != (is_tag ? '>' : ';')) return found;
     size_t start = text.bytes[1] == '/' ? 2 : 1, end = at > start && text.bytes[at - 1] == '/' ? at - 1 : at;
     found.size_bytes = at + 1;
-    found.separates = !is_tag;
+    found.separates = !is_tag && !evd_text_starts_with(text, EVD_TEXT("&shy;"));
     for (size_t i = 0; i < sizeof blocks / sizeof *blocks; i++)
         if (evd_text_equal_ignoring_case((struct evd_text){text.bytes + start, end - start}, evd_text_from(blocks[i])))
             found.separates = true;
@@ -50,7 +54,9 @@ static struct character read_character(struct evd_text text) {
     int boundary = 0;
     utf8proc_ssize_t size = utf8proc_iterate((const uint8_t *)text.bytes, (utf8proc_ssize_t)text.size_bytes, &point);
     struct character found = {.size_bytes = size > 0 ? (size_t)size : 1, .separates = size <= 0 || point == TRADE_MARK};
-    if (found.separates || point == SOFT_HYPHEN) return found;
+    while (point == SOFT_HYPHEN && found.size_bytes < text.size_bytes && is_line_end(text.bytes[found.size_bytes]))
+        found.size_bytes++;
+    if (found.separates || utf8proc_category(point) == UTF8PROC_CATEGORY_CF) return found;
     utf8proc_ssize_t count = utf8proc_decompose_char(point, found.points, DECOMPOSED_POINTS,
                                                      UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
                                                          UTF8PROC_STRIPMARK, // NOLINT(*EnumCast*)

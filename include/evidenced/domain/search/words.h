@@ -10,7 +10,7 @@
 #include "evidenced/records/dictionary.h"
 
 /* Raise the version when evd_search_column changes its output, so that indexes are rebuilt. */
-enum { EVD_SEARCH_WORDS_VERSION = 1, EVD_SEARCH_WORD_BYTES = 64 };
+enum { EVD_SEARCH_WORDS_VERSION = 2, EVD_SEARCH_WORD_BYTES = 64 };
 
 /* The columns of an FTS5 table with tokenize='ascii' and detail=full, in the order of the enum. */
 #define EVD_SEARCH_COLUMN_NAMES "title, abstract, authors, keywords, journal, codes"

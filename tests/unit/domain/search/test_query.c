@@ -80,6 +80,9 @@ static const struct example queries[] = {
     {"31986264\n10.1016/S0140-6736(20)30183-5", "01"},
     {"11111111,31986264; 22222222", "1"},
     {"31986264 heart", "1"},
+    {"as\u200Bpi\u00ADrin \u200BNOT\u2060 rats", "0"},
+    {"\uFEFFti\u00ADtle:hea\u200D* \u200E", "0"},
+    {"10.1016/\u200BS0140-6736(20)30183-5", "0"},
 };
 
 static const struct example plain_queries[] = {
@@ -94,6 +97,7 @@ static const struct {
     const char *message;
 } errors[] = {
     {"ø AND", 6, "missing"},
+    {"a\u200Bb \u200B(c", 6, "never closed"},
     {"OR a", 1, "term before"},
     {"a (b", 3, "never closed"},
     {"a) b", 2, "never opened"},
@@ -242,6 +246,19 @@ START_TEST(hits_are_the_phrases_sought_in_that_field) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: search query", a_query_finds_the_same_studies_in_fts5_and_by_a_scan,
-              plain_words_have_no_operators, an_error_names_its_position_and_cause, fts5_accepts_the_largest_queries,
+START_TEST(invisible_characters_do_not_split_a_word) {
+    static const struct evd_study study = {
+        .title = EVD_TEXT_INIT("\uFEFFRan\u200Bdo\u00ADmi\u2060s\u200Ced \u200B tri\u00AD\r\nal of as&shy;pirin")};
+    struct evd_arena arena;
+    evd_arena_init(&arena, ARENA_BYTES);
+    ck_assert(
+        evd_text_equal(evd_search_column(&study, EVD_SEARCH_TITLE, &arena), EVD_TEXT("randomised trial of aspirin")));
+    expect_found((struct example){"as\u200Bpi\u00ADrin", "01"}, true);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: search query", invisible_characters_do_not_split_a_word,
+              a_query_finds_the_same_studies_in_fts5_and_by_a_scan, plain_words_have_no_operators,
+              an_error_names_its_position_and_cause, fts5_accepts_the_largest_queries,
               hits_are_the_phrases_sought_in_that_field)
