@@ -1,3 +1,4 @@
+#include "evidenced/domain/references/digits.h"
 #include "formats/fields.h"
 #include "formats/scan.h"
 
@@ -73,7 +74,8 @@ static int64_t embedded_year(struct evd_text text) {
 
 enum evd_year evd_year_read(struct evd_text text, int64_t *ret_year) {
     int64_t year = 0;
-    text = evd_given_whole(evd_text_trim(text));
+    char buffer[EVD_DIGITS_BYTES];
+    text = evd_digits_normalise(evd_text_trim(text), buffer);
     *ret_year = 0;
     if (evd_given_is_none(text) || is_one_of(text, no_year, sizeof no_year / sizeof *no_year)) return EVD_YEAR_NONE;
     size_t front = span_digits(text);
@@ -83,9 +85,6 @@ enum evd_year evd_year_read(struct evd_text text, int64_t *ret_year) {
         year = number(text.bytes, front);
     } else if (front < text.size_bytes && digits_behind(text) == 4) {
         year = number(text.bytes + text.size_bytes - 4, 4);
-    } else if (text.size_bytes == 5 && is_among(text.bytes[0], "12") && is_among(text.bytes[1], ",. '") &&
-               digits_behind(text) == 3) {
-        year = 1000 * number(text.bytes, 1) + number(text.bytes + 2, 3); /* formatted with a thousands separator */
     } else {
         year = embedded_year(text);
     }
