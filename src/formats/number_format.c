@@ -32,16 +32,32 @@ static struct section first_section(struct evd_text code) {
             at++;
             section.has_literal |= c == '\\' && char_at(code, at) != ' ';
         } else {
-            section.has_literal |= c == '$' || (uint8_t)c > INT8_MAX;
+            section.has_literal |= is_among(c, "$-+():") || (uint8_t)c > INT8_MAX;
             section.symbols[section.count++] = c;
         }
     }
     return section;
 }
 
+static size_t smaller(size_t a, size_t b) {
+    return a < b ? a : b;
+}
+
+static void read_placeholders(struct evd_number_format *format, struct evd_text symbols) {
+    enum { MAX_DECIMALS = 15 };
+    const struct evd_text whole = until(symbols, "."), fraction = tail(symbols, whole.size_bytes + 1);
+    if (contains(symbols, "E+") || contains(symbols, "E-") || contains(fraction, ".")) {
+        format->display = EVD_DISPLAY_SAME_NUMBER;
+        return;
+    }
+    format->rounds = find_any(symbols, "0#?") < symbols.size_bytes;
+    format->width = smaller(count_char(whole, '0'), MAX_WIDTH) & MAX_WIDTH;
+    format->min_decimals = smaller(span(fraction, "0"), MAX_DECIMALS) & MAX_DECIMALS;
+    format->max_decimals = smaller(span(fraction, "0#?"), MAX_DECIMALS) & MAX_DECIMALS;
+}
+
 struct evd_number_format evd_number_format_parse(struct evd_text code) {
-    if (span(code, "0") == code.size_bytes && code.size_bytes <= MAX_WIDTH)
-        return (struct evd_number_format){.width = code.size_bytes & MAX_WIDTH};
+    if (code.size_bytes == 0) return (struct evd_number_format){0};
     const struct section section = first_section(code);
     const struct evd_text symbols = {section.symbols, section.count};
     bool has_day = contains(symbols, "d"), has_year = contains(symbols, "y"), has_m = contains(symbols, "m");
@@ -61,7 +77,8 @@ struct evd_number_format evd_number_format_parse(struct evd_text code) {
         bool has_digits = find_any(symbols, "0#?@") < symbols.size_bytes || contains(symbols, "General");
         differs = !has_digits || contains(symbols, "/") || ends(strip(symbols), ",") ||
                   (section.has_condition && section.has_literal);
-        if (section.has_literal) format.display = EVD_DISPLAY_WITH_UNIT;
+        if (section.has_literal) format.display = EVD_DISPLAY_SAME_NUMBER;
+        if (!differs) read_placeholders(&format, symbols);
     }
     if (differs) format.display = EVD_DISPLAY_DIFFERENT;
     return format;
@@ -69,23 +86,50 @@ struct evd_number_format evd_number_format_parse(struct evd_text code) {
 
 struct evd_number_format evd_number_format_builtin(size_t id) {
     /* ECMA-376, 18.8.30. Those from 27 to 36 and from 50 are East Asian. */
-    static const char *const codes[] = {[5] = "$0",          [6] = "$0",
-                                        [7] = "$0",          [8] = "$0",
-                                        [9] = "0%",          [10] = "0%",
-                                        [12] = "?/?",        [13] = "?/?",
-                                        [14] = "ymd",        [15] = "ymd",
-                                        [16] = "md",         [17] = "ym",
-                                        [18] = "h:mm AM/PM", [19] = "h:mm:ss AM/PM",
-                                        [20] = "h:mm",       [21] = "h:mm:ss",
-                                        [22] = "ymd h:mm",   [27] = "ymd",
-                                        [28] = "ymd",        [29] = "ymd",
-                                        [30] = "ymd",        [31] = "ymd",
-                                        [32] = "h:mm",       [33] = "h:mm:ss",
-                                        [36] = "ymd",        [45] = "mm:ss",
-                                        [46] = "[h]:mm:ss",  [47] = "mm:ss.0",
-                                        [50] = "ymd",        [51] = "ymd",
-                                        [54] = "ymd",        [55] = "ym",
-                                        [56] = "md",         [57] = "ymd",
+    static const char *const codes[] = {[1] = "0",
+                                        [2] = "0.00",
+                                        [3] = "0",
+                                        [4] = "0.00",
+                                        [5] = "$0",
+                                        [6] = "$0",
+                                        [7] = "$0.00",
+                                        [8] = "$0.00",
+                                        [9] = "0%",
+                                        [10] = "0.00%",
+                                        [11] = "0E+0",
+                                        [12] = "?/?",
+                                        [13] = "?/?",
+                                        [14] = "ymd",
+                                        [15] = "ymd",
+                                        [16] = "md",
+                                        [17] = "ym",
+                                        [18] = "h:mm AM/PM",
+                                        [19] = "h:mm:ss AM/PM",
+                                        [20] = "h:mm",
+                                        [21] = "h:mm:ss",
+                                        [22] = "ymd h:mm",
+                                        [27] = "ymd",
+                                        [28] = "ymd",
+                                        [29] = "ymd",
+                                        [30] = "ymd",
+                                        [31] = "ymd",
+                                        [32] = "h:mm",
+                                        [33] = "h:mm:ss",
+                                        [36] = "ymd",
+                                        [37] = "0",
+                                        [38] = "0",
+                                        [39] = "0.00",
+                                        [40] = "0.00",
+                                        [45] = "mm:ss",
+                                        [46] = "[h]:mm:ss",
+                                        [47] = "mm:ss.0",
+                                        [48] = "0E+0",
+                                        [50] = "ymd",
+                                        [51] = "ymd",
+                                        [54] = "ymd",
+                                        [55] = "ym",
+                                        [56] = "md",
+                                        [57] = "ymd",
                                         [58] = "ymd"};
     return evd_number_format_parse(
         evd_text_from(id < sizeof codes / sizeof *codes && codes[id] != NULL ? codes[id] : ""));
@@ -104,14 +148,30 @@ static void print_time(struct evd_number_format format, long long seconds, struc
     if (format.has_meridiem) evd_buffer_print(out, " %s", hours < NOON ? "AM" : "PM");
 }
 
+static enum evd_cell_display print_decimal(struct evd_number_format format, double number, struct evd_buffer *out) {
+    char bytes[sizeof "-1.23456789012345e+308"];
+    (void)snprintf(bytes, sizeof bytes, "%.15g", format.is_percent ? number * 100 : number);
+    struct evd_text digits = evd_text_from(bytes);
+    if (consume(&digits, "-")) evd_buffer_add_byte(out, '-');
+    bool is_plain = span(digits, "0123456789.") == digits.size_bytes;
+    size_t whole = span_digits(digits), decimals = tail(digits, whole + 1).size_bytes;
+    for (; is_plain && whole < format.width; whole++)
+        evd_buffer_add_byte(out, '0');
+    evd_buffer_add_text(out, digits);
+    for (; is_plain && decimals < format.min_decimals; decimals++)
+        evd_buffer_print(out, "%s", decimals == 0 ? ".0" : "0");
+    if (format.is_percent) evd_buffer_add_byte(out, '%');
+    return format.rounds && (!is_plain || decimals > format.max_decimals) ? EVD_DISPLAY_SAME_NUMBER
+                                                                          : (enum evd_cell_display)format.display;
+}
+
 enum evd_cell_display evd_number_format_print(struct evd_number_format format, double number, bool is_1904,
                                               struct evd_buffer *out) {
     enum { UNIX_EPOCH_DAY = 25569, DAYS_TO_1904 = 1462, LAST_DAY = 2958465 };
     bool has_time = format.has_hours || format.has_seconds, is_temporal = has_time || format.has_date;
     if (!is_temporal || !(number >= (format.has_date ? 1 : 0) && number <= LAST_DAY)) {
-        evd_buffer_print(out, "%0*.15g%s", (int)format.width, format.is_percent ? number * 100 : number,
-                         format.is_percent ? "%" : "");
-        return is_temporal ? EVD_DISPLAY_DIFFERENT : (enum evd_cell_display)format.display;
+        enum evd_cell_display display = print_decimal(format, number, out);
+        return is_temporal ? EVD_DISPLAY_DIFFERENT : display;
     }
     long long seconds = ((long long)(number * DAY_SECONDS * 2) + 1) / 2; /* to the nearest */
     if (format.has_date) {

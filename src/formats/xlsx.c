@@ -341,8 +341,10 @@ static struct evd_table_cell print_number(const struct evd_workbook *book, struc
         return cell;
     }
     cell.display = evd_number_format_print(format, number, book->is_1904, out);
+    const struct evd_text whole = evd_given_whole(tail(evd_buffer_text(out), start));
+    cell.is_number = true;
     cell.lost_digits =
-        format.has_date || start + span(tail(evd_buffer_text(out), start), "-0123456789") < out->size_bytes;
+        format.has_date || cell.display != EVD_DISPLAY_SAME || span(whole, "-0123456789") < whole.size_bytes;
     return cell;
 }
 

@@ -7,8 +7,10 @@
 
 /* All zeros is the General format. A workbook holds 65,536 of these, so it is small. */
 struct evd_number_format {
-    uint8_t width : 6;   /* that zeros pad it to */
+    uint8_t width : 6;   /* that zeros pad the whole part to */
     uint8_t display : 2; /* an evd_cell_display */
+    uint8_t min_decimals : 4, max_decimals : 4;
+    bool rounds : 1; /* to max_decimals */
     bool is_percent : 1, has_date : 1, has_hours : 1, has_seconds : 1, is_elapsed : 1, has_meridiem : 1, pads_time : 1;
 };
 
@@ -18,7 +20,8 @@ struct evd_number_format evd_number_format_parse(struct evd_text code);
 /** A format that workbooks use without defining it. */
 struct evd_number_format evd_number_format_builtin(size_t id);
 
-/** Append the number, unrounded; a date as YYYY-MM-DD. `is_1904`: the workbook counts days from that year. */
+/** Append the number, padded but unrounded; a date as YYYY-MM-DD. `is_1904`: the workbook counts days from that year.
+ */
 enum evd_cell_display evd_number_format_print(struct evd_number_format format, double number, bool is_1904,
                                               struct evd_buffer *out);
 

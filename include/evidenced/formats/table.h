@@ -46,17 +46,18 @@ struct evd_table_options {
     size_t max_columns, max_cell_bytes; /* 0: EVD_LIMIT_IMPORT_COLUMNS, EVD_LIMIT_IMPORT_CELL_BYTES */
 };
 
-/* How a workbook displays a cell, compared with the cell's text. Rounding does not count. */
+/* How a workbook displays a cell, compared with the cell's text. Thousands separators do not count. */
 enum evd_cell_display {
     EVD_DISPLAY_SAME,
-    EVD_DISPLAY_WITH_UNIT, /* its number format adds text, as in `5 mg` */
-    EVD_DISPLAY_DIFFERENT, /* as a fraction, in thousands, or as only part of a date */
-    EVD_DISPLAY_MERGED     /* it is empty, and shows a value that is merged across columns */
+    EVD_DISPLAY_SAME_NUMBER, /* but rounded, with an exponent, or with other text, as in `5 mg` */
+    EVD_DISPLAY_DIFFERENT,   /* as a fraction, in thousands, or as only part of a date */
+    EVD_DISPLAY_MERGED       /* it is empty, and shows a value that is merged across columns */
 };
 
 struct evd_table_cell {
     struct evd_text text; /* UTF-8, not trimmed; an XLSX date is YYYY-MM-DD */
-    bool lost_digits; /* an XLSX date, or number with a fraction or more than 15 digits: unusable as an identifier */
+    bool is_number;       /* in XLSX, so a point in the text is a decimal point */
+    bool lost_digits;     /* an XLSX number that is no plain integer of up to 15 digits: unusable as an identifier */
     enum evd_cell_display display;
 };
 

@@ -28,6 +28,11 @@ static struct evd_text cell_at(const struct parser *parser, size_t at) {
     return at < parser->load->columns.count ? evd_text_trim(parser->source->cells[at].text) : EVD_TEXT("");
 }
 
+/* As a count or a code, a workbook's 1.00 is 1. */
+static struct evd_text code_at(const struct parser *parser, size_t at) {
+    return parser->source->cells[at].is_number ? evd_given_whole(cell_at(parser, at)) : cell_at(parser, at);
+}
+
 /* The row keeps its first problem. */
 static struct evd_bulk_problem *reject(const struct parser *parser, size_t at, enum evd_error_code code) {
     struct evd_bulk_problem *problem = evd_bulk_problem_new(parser->arena, code, NULL);
@@ -151,7 +156,7 @@ static void check_cell(const struct parser *parser, size_t at) {
     enum evd_cell_display display = parser->source->cells[at].display;
     if (evd_spreadsheet_is_error(cell_at(parser, at))) (void)reject(parser, at, EVD_ERROR_SPREADSHEET_ERROR);
     if (display == EVD_DISPLAY_SAME) return;
-    if (display == EVD_DISPLAY_WITH_UNIT && column->target == EVD_LOAD_QUESTION) {
+    if (display == EVD_DISPLAY_SAME_NUMBER && column->target == EVD_LOAD_QUESTION) {
         int kind = evd_definition_question(parser->load->form, column->question)->kind.value;
         if (kind == EVD_QUESTION_INTEGER || kind == EVD_QUESTION_DECIMAL) return;
     }
@@ -194,8 +199,11 @@ static void parse_answers(const struct parser *parser, size_t first) {
             !evd_uuid_equal(columns.items[at].reviewer, columns.items[first].reviewer))
             continue;
         positions[cells.count] = at;
-        items[cells.count++] = (struct evd_cell){evd_definition_question(cells.definition, columns.items[at].question),
-                                                 copy_text(parser, at, cell_at(parser, at), EVD_ANSWER_TEXT_BYTES)};
+        const struct evd_question *question = evd_definition_question(cells.definition, columns.items[at].question);
+        bool is_code = question->kind.value == EVD_QUESTION_INTEGER || question->kind.value == EVD_QUESTION_BOOLEAN ||
+                       question->options.count > 0;
+        struct evd_text text = is_code ? code_at(parser, at) : cell_at(parser, at);
+        items[cells.count++] = (struct evd_cell){question, copy_text(parser, at, text, EVD_ANSWER_TEXT_BYTES)};
     }
     evd_errors_init(&errors, parser->arena);
     for (size_t i = 0; i < cells.count && parser->row->problem == NULL; i++) {
@@ -280,7 +288,7 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
             parse_answers(&parser, at);
         if (cell_at(&parser, at).size_bytes == 0) continue;
         if (column->target == EVD_LOAD_DECISION)
-            parse_decision(&parser, at, (struct evd_noted_vote){.decision = cell_at(&parser, at)}, EVD_TEXT(""));
+            parse_decision(&parser, at, (struct evd_noted_vote){.decision = code_at(&parser, at)}, EVD_TEXT(""));
         if (column->target == EVD_LOAD_NOTES) parse_notes(&parser, at);
         if (column->target == EVD_LOAD_EXTERNAL_ID) parse_external_id(&parser, at);
     }
