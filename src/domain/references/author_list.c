@@ -251,28 +251,44 @@ static bool readings_agree(struct person a, struct person b) {
     return surnames_agree(a.surname, b.surname) && given_names_agree(a.given, b.given);
 }
 
-static bool is_same_person(struct evd_text a, struct evd_text b) {
-    return readings_agree(person_of(a, false), person_of(b, false)) ||
-           readings_agree(person_of(a, true), person_of(b, false)) ||
-           readings_agree(person_of(a, false), person_of(b, true));
+/* A set. "Thomas Berg" is "Thomas B" only IF_REORDERED, as "Wang Xiaoming" is "Wang X". */
+enum { SAME_PERSON = 1, IF_REORDERED = 2 };
+
+/* The alternative reading is certain when the other name spells out both parts, or the comma follows a particle. */
+static unsigned compare_alternative(struct evd_text name, struct person other) {
+    const struct person alternative = person_of(name, true);
+    if (!readings_agree(alternative, other)) return 0;
+    const struct evd_text surname = person_of(name, false).surname;
+    bool is_certain = contains(name, ',')
+                          ? surnames_agree(surname, other.surname) || starts_with_particle(last_word(surname))
+                          : has_same_letters(alternative.given, other.given);
+    return is_certain ? SAME_PERSON : IF_REORDERED;
 }
 
-static bool has_person(struct evd_text list, struct evd_text name) {
-    while (list.size_bytes > 0)
-        if (is_same_person(TAKE(&list, ";"), name)) return true;
-    return false;
+static unsigned compare_people(struct evd_text a, struct evd_text b) {
+    if (readings_agree(person_of(a, false), person_of(b, false))) return SAME_PERSON;
+    return compare_alternative(a, person_of(b, false)) | compare_alternative(b, person_of(a, false));
 }
 
-/* How far `b` confirms the people of `a`. */
+static unsigned find_person(struct evd_text list, struct evd_text name) {
+    unsigned found = 0;
+    while (list.size_bytes > 0 && !(found & SAME_PERSON))
+        found |= compare_people(TAKE(&list, ";"), name);
+    return found;
+}
+
+/* How far `b` confirms the people of `a`. A second reordered name shows that the whole list is written that way. */
 static enum evd_author_match confirm_people(struct evd_text a, struct evd_text b) {
     struct evd_text others = b;
     const struct evd_text first = TAKE(&a, ";"), other_first = TAKE(&others, ";");
-    bool has_first = has_person(b, first), has_second = false, needs_second = a.size_bytes > 0 && others.size_bytes > 0;
-    while (a.size_bytes > 0 && !has_second)
-        has_second = has_person(b, TAKE(&a, ";"));
-    if (has_first && (has_second || !needs_second)) return EVD_AUTHORS_SAME;
+    bool needs_second = a.size_bytes > 0 && others.size_bytes > 0;
+    unsigned of_first = find_person(b, first), of_rest = 0;
+    while (a.size_bytes > 0 && (of_rest == 0 || of_first == IF_REORDERED))
+        of_rest |= find_person(b, TAKE(&a, ";"));
+    if (of_first & SAME_PERSON && (of_rest != 0 || !needs_second)) return EVD_AUTHORS_SAME;
+    if (of_first & of_rest & IF_REORDERED) return EVD_AUTHORS_SAME;
     bool overlaps =
-        has_first || has_second || share_word(person_of(first, false).surname, person_of(other_first, false).surname);
+        (of_first | of_rest) != 0 || share_word(person_of(first, false).surname, person_of(other_first, false).surname);
     return overlaps ? EVD_AUTHORS_OVERLAP : EVD_AUTHORS_DIFFERENT;
 }
 

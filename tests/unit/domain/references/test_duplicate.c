@@ -62,6 +62,7 @@ static const struct {
     {EVD_DUPLICATE_PROBABLE, PAPER, "Grip strength in tennis players" BY "|J Gait Res|12|4|211-219"},
     {EVD_DUPLICATE_PROBABLE, PAPER, "Grip strength in tennis players" BY SOURCE "|211-219"},
     {EVD_DUPLICATE_PROBABLE, TITLE "|Wang XM; Li H|2015" SOURCE, TITLE "|Wang DW; Zhao M; Sun L|2015" SOURCE},
+    {EVD_DUPLICATE_PROBABLE, TITLE "|Thomas B|2015" SOURCE, TITLE "|Thomas Berg|2015" SOURCE},
     {EVD_DUPLICATE_PROBABLE, TITLE "|Ada Lund|2015" SOURCE "|211-219", TITLE "|Ada Moe|2015" SOURCE "|211-219"},
     {EVD_DUPLICATE_PROBABLE, TITLE " on 1.5 mg" POSTER "|10.1/s", TITLE " on 15 mg" POSTER "|10.1/s"},
     {EVD_DUPLICATE_PROBABLE, TITLE " on 1.5 mg" POSTER, TITLE " on 1-5 mg" POSTER},
