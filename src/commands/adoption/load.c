@@ -71,8 +71,11 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     struct evd_load_column column = at < columns.count ? columns.items[at] : (struct evd_load_column){.name = {0}};
     bool is_given = evd_load_whole_decision(parser->call).size_bytes > 0;
     struct evd_text word = is_given ? vote.decision : evd_load_decision(parser->call, &column, vote.decision);
-    if (evd_cell_is(word, "undecided;NA;N/A;NaN;NULL") || evd_load_ignores_reviewer(parser->call, vote.reviewer))
+    if (evd_load_ignores_reviewer(parser->call, vote.reviewer)) return;
+    if (evd_cell_is(word, "undecided;NA;N/A;NaN;NULL")) {
+        parser->load->file.report.notes_without_decision += vote.note.size_bytes > 0;
         return;
+    }
     struct evd_external_decision decision = {.stage = parser->call->ids.stage,
                                              .unsure = evd_cell_is(word, "maybe;unsure")};
     if (vote.note.size_bytes > 0) decision.notes = copy_text(parser, at, vote.note, EVD_LIMIT_LOAD_NOTE_BYTES);
