@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { strToU8, zipSync } from 'fflate';
 import { External, idle } from './support/adoption.js';
 import { fileOf, summaryOf } from './support/bulk.js';
 import type { Schemas } from './support/caller.js';
@@ -53,6 +54,14 @@ test('rows under one Covidence number meet in a study of the project, whatever t
     [[1, ['1', '2']], [2, ['3', '4']]]);
 });
 
+test('a retyped title or a respelt Covidence number adds no study', async () => {
+  const { load, importMissing } = await setUp();
+  const file = (row: string) => ['Covidence #,Study ID,Title,dose', `${row},1`];
+  assert.equal(await importMissing(file('#1012,Lund 2020,Walking after hip surgery')), 1);
+  for (const [row, refusal] of [['1012.0,Lund 2020,The bed trial'], [',Lund 2020,The bed trial', 'ambiguousMatch'], [',,Hip surgery and walking', 'ambiguousMatch']])
+    assert.deepEqual([await importMissing(file(row!)), (await load(file(row!), 'dryRun=true')).refusals?.[0]?.code], [0, refusal], row);
+});
+
 test('rows that add no study are no search results in PRISMA, however often the file is sent', async () => {
   const { review, external } = await setUp();
   await review.addStudies([{ title: 'Editorial', authors: 'Lund, A', year: 2018 }, { title: 'Editorial', authors: 'Moe, B', year: 2019 }]);
@@ -77,8 +86,8 @@ test('a row finds its study by title, author and year, and a doubtful one lists 
     ['Title,Study ID', 'Walking after hip surgery,Lund 2020', 1], ['Study', 'Lund et al. (2020)', 1], ['Author,Year', 'van Berg,2019', 3],
     ['Title,Author', 'Editorial,Wang', 2], ['Title,Year', 'Editorial,2019', 3], ['studyId,Title', ',Study 0', 0],
     ['Title', 'Editorial', [2, 3]], ['Title,Year', 'Walking after hip surgery: a trial,2021', [1]], ['Study', 'Lund 2020b', [1]],
-    ['Title,DOI', 'Walking after hip surgery: a trial,10.1/x', []], ['Title,Study', 'Editorial,Diaz 2001', []],
-    ['Title,Study', 'Sleep and shift work,Lund 2020', []], ['Title', 'Aspirin 15 mg', []], ['Title,Study', 'Walks after hip surgery,Lund 2020', [1]],
+    ['Title,DOI', 'Walking after hip surgery: a trial,10.1/x', [1]], ['Title,Study', 'Editorial,Diaz 2001', []],
+    ['Title,Study', 'Sleep and shift work,Lund 2020', [1]], ['Title', 'Aspirin 15 mg', []], ['Title,Study', 'Walks after hip surgery,Lund 2020', [1]],
     ['Study', 'Lund & Moe 2020', 1], ['Title,Study', 'Editorial,vanBerg 2019', 3], ['Study', 'O’Brien 2015', 5], ['Study', 'Garcia Lopez 2014', 6]];
   for (const [header, cells, expected] of cases) {
     const [{ studyId, problem }] = await rowsOf((await load([`${header},dose`, `${cells},1`], 'dryRun=true')).id) as [Schemas['BulkRowView']];
@@ -114,6 +123,7 @@ const ris = (...notes: string[]) => ['TY  - JOUR', 'TI  - Study 0', ...notes.map
 
 for (const [name, file, expected] of [
   ['Rayyan', ris(String.raw`RAYYAN-INCLUSION: {"Bén"=>"Maybe"} | USER-NOTES: {"Ada"=>["No vote"], "Bén"=>["A \"pilot\" | small", "Ask"]}`), ['include', true, undefined, 'A "pilot" | small\nAsk', 1]],
+  ['Rayyan, beside an undecided one,', ris('RAYYAN-INCLUSION: {"Bén"=>"Included", "Ada"=>"Undecided"} | USER-NOTES: {"Ada"=>["Ask"]}'), ['include', undefined, undefined, undefined, 1]],
   ["ASReview's RIS", ris('ASReview_relevant', String.raw`asreview_note: "n \u2265 5 \ud83d\ude00"`, String.raw`asreview_user_name: "B\u00e9n"`), ['include', undefined, undefined, 'n ≥ 5 😀', undefined]],
   ["ASReview's RIS without quotes", ris('ASReview_relevant', 'asreview_note: 12', 'asreview_user_name: Bén'), ['include', undefined, undefined, '12', undefined]],
   ["Covidence's list", ['Title,Reviewer,Notes', 'Study 0,Bén,Cited By (1)(2): 3; Exclusion reason: Animal study; Bén (2026-01-05 10:00:00)(Select): rats; mice; '], ['exclude', undefined, 'animal', 'Bén (2026-01-05 10:00:00)(Select): rats; mice', undefined]],
@@ -138,4 +148,25 @@ test("a workbook's cells are stored as they show, or refused by name", async () 
   assert.deepEqual((await rowsOf(id))[0]!.changes!.map(change => change.new).sort(), ['12:30', '2019-03-25', '45%', '5', '60', '60']);
   assert.deepEqual(refusals!.map(({ row, column, message }) => [row, column, /45%|merged|its format/.exec(message)?.[0]]),
     [[4, 'dose', '45%'], [5, 'dose', 'merged'], [6, 'begun', 'its format'], [7, 'remarks', 'its format']]);
+});
+
+/** A workbook whose numbers show two decimal places. */
+function workbookOf(rows: (string | number)[][]): Buffer {
+  const cell = (value: string | number) => `<c ${typeof value === 'string' ? 't="str"' : ''}><v>${value}</v></c>`;
+  return Buffer.from(zipSync({
+    'xl/workbook.xml': strToU8('<workbook><sheet name="One" id="a"/></workbook>'),
+    'xl/_rels/workbook.xml.rels': strToU8('<R><R Id="a" Type="/worksheet" Target="sheet"/><R Type="/styles" Target="styles"/></R>'),
+    'xl/styles': strToU8('<cellXfs><xf numFmtId="2"/></cellXfs>'),
+    'xl/sheet': strToU8(`<sheetData>${rows.map(row => `<row>${row.map(cell).join('')}</row>`).join('')}</sheetData>`),
+  }));
+}
+
+test("a workbook's decimal places are kept in decimals and text, and do not change a count or code", async () => {
+  const { review, external, ada, rowsOf } = await setUp();
+  for (const [column, value, expected] of [['dose', 1.5, '1.50'], ['remarks', 1.1, '1.10'], ['dose', 1.456, '1.456'], ['participants', 60, '60'],
+    ['randomised', 1, 'true'], ['Decision', 0, 'exclude'], ['remarks', 1.456, 'unusableColumn'], ['External ID', 1.1, 'lostDigits']] as const) {
+    const file = fileOf(workbookOf([['Title', column], ['Study 0', value]]));
+    const { id, refusals } = await summaryOf(review.admin.finish(external.loadPath(`reviewer=${ada.id}`, 'dryRun=true'), file));
+    assert.equal(refusals?.[0]?.code ?? (await rowsOf(id))[0]!.changes![0]!.new, expected);
+  }
 });

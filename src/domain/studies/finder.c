@@ -1,6 +1,8 @@
 #include "evidenced/domain/studies/finder.h"
 
 #include "evidenced/base/bits.h"
+#include "evidenced/domain/references/author_list.h"
+#include "evidenced/domain/references/digits.h"
 #include "evidenced/domain/references/identity_holder.h"
 #include "evidenced/domain/references/reference_features.h"
 #include "evidenced/domain/studies/study.h"
@@ -8,6 +10,7 @@
 #include <assert.h>
 
 enum { EXPECTED_STUDIES = 32768, MAX_COMPARED = 1000, AUTHOR_WORDS = 4, AUTHOR_BYTES = 40, YEAR_DIGITS = 4 };
+enum { SHORTEST_STEM = 4, LONGEST_STEM = 5, INDEXED_STEMS = 6, STEM_SET_WORDS = 8, COMMON_STEM_TITLES = 250 };
 
 /* Those up to NAME are indexed. */
 enum value {
@@ -27,14 +30,18 @@ enum value {
     JOURNAL,
     ABSTRACT,
     URL,
-    VALUES
+    VALUES,
+    STEM /* only a key */
 };
-#define BIT(value) (1U << (value))
+#define BIT(value)  (1U << (value))
+#define IDENTIFIERS (BIT(DOI) | BIT(PMID) | BIT(COVIDENCE))
 
 struct entry {
     struct evd_identity_holder holder;
-    uint64_t values[VALUES];      /* hashes; 0: none */
-    struct evd_text first_author; /* as a title key */
+    uint64_t values[VALUES];        /* hashes; 0: none */
+    struct evd_text first_author;   /* as a title key */
+    uint64_t stems[STEM_SET_WORDS]; /* of the title, hashed into a bitmap */
+    int stem_count;
     bool is_row, is_removed;
     bool has_year_letter; /* "Lund 2020b" is one of several */
 };
@@ -42,6 +49,7 @@ struct entry {
 struct link {
     const struct entry *entry;
     const struct link *next;
+    size_t count; /* from here on */
 };
 
 /* In ascending order. */
@@ -64,10 +72,45 @@ static uint64_t letters_hash(struct evd_text key) {
     return hash;
 }
 
-/* Covidence writes "#12" in its lists and "12" in its extractions. */
-static uint64_t id_hash(struct evd_text id) {
+/* Covidence writes "#12" in its lists and "12" in its extractions, and a spreadsheet may make that "12.0". */
+static struct evd_text plain_id(struct evd_text id, char buffer[EVD_DIGITS_BYTES]) {
     if (evd_text_starts_with(id, EVD_TEXT("#"))) id = (struct evd_text){id.bytes + 1, id.size_bytes - 1};
-    return evd_key_hash(0, id);
+    return evd_digits_normalise(id, buffer);
+}
+
+static uint64_t id_hash(struct evd_text id) {
+    char buffer[EVD_DIGITS_BYTES];
+    return evd_key_hash(0, plain_id(id, buffer));
+}
+
+/* 0 for "n/a" and the like. */
+static uint64_t number_hash(struct evd_text id) {
+    char buffer[EVD_DIGITS_BYTES];
+    id = plain_id(id, buffer);
+    return id.size_bytes > 0 && is_digit(id.bytes[0]) ? evd_key_hash(0, id) : 0;
+}
+
+/* The hash of the start of the next long word; 0 at the end. */
+static uint64_t take_stem(struct evd_text *key) {
+    while (key->size_bytes > 0) {
+        const struct evd_text word = evd_key_take_word(key);
+        if (word.size_bytes >= SHORTEST_STEM) return evd_key_hash(0, evd_text_cut(word, LONGEST_STEM));
+    }
+    return 0;
+}
+
+static int shared_stems(const struct entry *a, const struct entry *b) {
+    int count = 0;
+    for (size_t i = 0; i < STEM_SET_WORDS; i++)
+        count += evd_bits_count(a->stems[i] & b->stems[i]);
+    return count;
+}
+
+static void set_stems(struct entry *entry) {
+    struct evd_text title = entry->holder.title_key;
+    for (uint64_t stem; (stem = take_stem(&title)) != 0;)
+        entry->stems[stem / 64 % STEM_SET_WORDS] |= UINT64_C(1) << stem % 64;
+    entry->stem_count = shared_stems(entry, entry);
 }
 
 static struct evd_text label_of(const struct evd_study *study, const char *name) {
@@ -112,8 +155,8 @@ static struct entry entry_of(const struct evd_study *given, struct evd_arena *sc
     study.authors = before(before(before(before(study.authors, ";"), " et al"), " and "), " & ");
     struct evd_identity_holder holder = evd_identity_holder_of(&study, scratch);
     struct evd_text first_author = evd_title_key(evd_text_cut(study.authors, AUTHOR_BYTES), scratch);
-    uint64_t covidence = id_hash(label_of(given, EVD_LABEL_COVIDENCE));
-    return (struct entry){
+    uint64_t covidence = number_hash(label_of(given, EVD_LABEL_COVIDENCE));
+    struct entry entry = {
         .holder = holder,
         .first_author = first_author,
         .is_removed = study.removed != NULL && !evd_study_is_merged(given),
@@ -128,12 +171,14 @@ static struct entry entry_of(const struct evd_study *given, struct evd_arena *sc
                    [COVIDENCE] = covidence,
                    [AUTHORS] = letters_hash(first_author),
                    [YEAR] = (uint64_t)study.year,
-                   [VOLUME] = evd_key_hash(0, study.volume),
+                   [VOLUME] = id_hash(study.volume),
                    [PAGE] = (uint64_t)holder.first_page,
                    [ISSUE] = evd_key_hash(0, study.issue),
                    [JOURNAL] = evd_key_hash(0, study.journal),
                    [ABSTRACT] = evd_key_hash(0, study.abstract),
                    [URL] = evd_key_hash(0, study.url)}};
+    set_stems(&entry);
+    return entry;
 }
 
 static evd_uuid key_of(enum value kind, uint64_t hash) {
@@ -156,7 +201,8 @@ void evd_finder_init(struct evd_finder *finder, struct evd_arena *arena) {
 
 static void add_key(struct evd_finder *finder, enum value kind, uint64_t hash, const struct entry *entry) {
     if (hash == 0) return;
-    const struct link link = {.entry = entry, .next = evd_uuid_map_get(&finder->by_key, key_of(kind, hash))};
+    const struct link *next = evd_uuid_map_get(&finder->by_key, key_of(kind, hash));
+    const struct link link = {.entry = entry, .next = next, .count = next == NULL ? 1 : next->count + 1};
     evd_uuid_map_put(&finder->by_key, key_of(kind, hash), evd_arena_copy(finder->by_key.arena, &link, sizeof link));
 }
 
@@ -187,7 +233,7 @@ void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, 
 
 void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, evd_uuid study,
                           struct evd_arena *scratch) {
-    uint64_t number = id_hash(label_of(row, EVD_LABEL_COVIDENCE));
+    uint64_t number = number_hash(label_of(row, EVD_LABEL_COVIDENCE));
     if (number == 0 || evd_uuid_map_get(&finder->by_key, key_of(EXTERNAL_ID, number)) != NULL) return;
     struct entry *entry = new_entry(finder, row, scratch);
     entry->holder.study = study;
@@ -203,7 +249,9 @@ void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struc
 void evd_finder_add_study(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch) {
     if (!evd_study_exists(study)) return;
     const struct entry *entry = add_entry(finder, study, scratch);
-    struct evd_text author = entry->first_author;
+    struct evd_text author = entry->first_author, title = entry->holder.title_key;
+    for (size_t i = 0; i < INDEXED_STEMS; i++)
+        add_key(finder, STEM, take_stem(&title), entry);
     add_key(finder, TITLE, letters_hash(entry->holder.former_title_key), entry);
     for (size_t i = 0; i < AUTHOR_WORDS && author.size_bytes > 0; i++)
         add_key(finder, AUTHORS, take_author_year(&author, entry->values[YEAR]), entry);
@@ -220,14 +268,19 @@ static unsigned differences(const struct entry *a, const struct entry *b) {
     return found;
 }
 
+/* A database's record has these, and a row that somebody typed seldom does. */
+static bool has_details(const struct entry *row) {
+    for (enum value kind = VOLUME; kind < VALUES; kind++)
+        if (row->values[kind] != 0) return true;
+    return false;
+}
+
 /* Within a file, an arm's row repeats the study's details or leaves them all out. Other rows are search results. */
 static bool is_other_record(const struct entry *row, const struct entry *earlier) {
-    bool has_details = false, has_same_details = true;
-    for (enum value kind = VOLUME; kind < VALUES; kind++) {
-        has_details |= row->values[kind] != 0;
+    bool has_same_details = true;
+    for (enum value kind = VOLUME; kind < VALUES; kind++)
         has_same_details &= row->values[kind] == earlier->values[kind];
-    }
-    return differences(row, earlier) != 0 || (has_details && !has_same_details);
+    return differences(row, earlier) != 0 || (has_details(row) && !has_same_details);
 }
 
 /* Do adjacent words of the key have the letters with this hash? */
@@ -242,11 +295,27 @@ static bool has_words(struct evd_text key, uint64_t letters) {
     return false;
 }
 
-static bool has_most_words(struct evd_text key, struct evd_text other) {
-    size_t count = 0, shared = 0;
-    for (; other.size_bytes > 0; count++)
-        shared += has_words(key, evd_key_hash(0, evd_key_take_word(&other)));
-    return count > 0 && 3 * shared >= 2 * count;
+/* A misspelt surname keeps its first letter. */
+static bool may_share_author(const struct entry *a, const struct entry *b) {
+    if (a->holder.author_key.size_bytes == 0 || b->holder.author_key.size_bytes == 0) return true;
+    return evd_text_equal(evd_text_cut(evd_author_list_surname(a->holder.author_key), 1),
+                          evd_text_cut(evd_author_list_surname(b->holder.author_key), 1));
+}
+
+/* Two thirds of the stems of both titles. Within one review's topic, other authors' titles often have as many. */
+static bool is_reworded(const struct entry *a, const struct entry *b) {
+    int shared = shared_stems(a, b);
+    return shared >= 2 && 3 * shared >= a->stem_count + b->stem_count && may_share_author(a, b);
+}
+
+/* Two thirds of the stems of either. */
+static bool is_shortened(const struct entry *a, const struct entry *b) {
+    int shared = shared_stems(a, b);
+    return shared > 0 && (3 * shared >= 2 * a->stem_count || 3 * shared >= 2 * b->stem_count);
+}
+
+static bool share(const struct entry *a, const struct entry *b, enum value kind) {
+    return a->values[kind] != 0 && a->values[kind] == b->values[kind];
 }
 
 /* By the import's rule, except that a sheet may give a bare surname of several words, such as "van der Berg". */
@@ -258,18 +327,21 @@ static bool authors_differ(const struct entry *row, const struct entry *study) {
     return evd_identity_holders_compare(&a, &b, EVD_FIELDS_DOI) == EVD_TITLE_DIFFERENT;
 }
 
-/* One conflict may be a slip. With a second, or in another journal, it is another publication. */
-static enum fit title_fit(const struct entry *row, const struct entry *study, unsigned differing, unsigned conflicts) {
-    bool has_all_fields = !(differing & BIT(NAME));
-    for (enum value kind = AUTHORS; kind < VALUES; kind++)
-        has_all_fields &= row->values[kind] == 0 || row->values[kind] == study->values[kind];
-    if (conflicts == 0) return has_all_fields ? FIT_ALL_FIELDS : FIT_TITLE;
-    return evd_bits_count(conflicts | (differing & (BIT(JOURNAL) | BIT(ABSTRACT)))) == 1 ? FIT_DOUBTFUL : FIT_NONE;
+/* The differences that are more than another spelling. */
+static unsigned conflicts_of(const struct entry *row, const struct entry *study) {
+    return (differences(row, study) & (IDENTIFIERS | BIT(YEAR) | BIT(VOLUME) | BIT(PAGE))) |
+           (authors_differ(row, study) ? BIT(AUTHORS) : 0);
 }
 
-/* How well a study fits a row with which it shares a key of this kind. */
-static enum fit fit_of(const struct entry *row, const struct entry *study, enum value kind) {
-    unsigned differing = differences(row, study), conflicts = differing & (BIT(YEAR) | BIT(VOLUME) | BIT(PAGE));
+static bool has_all_fields(const struct entry *row, const struct entry *study) {
+    for (enum value kind = AUTHORS; kind < VALUES; kind++)
+        if (row->values[kind] != 0 && !share(row, study, kind)) return false;
+    return !(differences(row, study) & BIT(NAME));
+}
+
+/* How well a study matches a row with which it shares a key of this kind. */
+static enum fit match_of(const struct entry *row, const struct entry *study, enum value kind) {
+    unsigned differing = differences(row, study);
     if (differing & (BIT(DOI) | BIT(PMID))) return FIT_NONE;
     if (kind > OPEN_ALEX &&
         (differing & BIT(COVIDENCE) || (study->is_row && kind != EXTERNAL_ID && is_other_record(row, study))))
@@ -278,23 +350,39 @@ static enum fit fit_of(const struct entry *row, const struct entry *study, enum 
         evd_identity_holders_compare(&row->holder, &study->holder, kind == PMID ? EVD_FIELDS_PMID : EVD_FIELDS_DOI);
     if (kind <= OPEN_ALEX) return titles == EVD_TITLE_DIFFERENT ? FIT_NONE : FIT_IDENTIFIER;
     if (evd_title_signs_conflict(row->holder.title_signs, study->holder.title_signs)) return FIT_NONE;
-    if (authors_differ(row, study)) conflicts |= BIT(AUTHORS);
-    if (kind == TITLE) return title_fit(row, study, differing, conflicts);
-    bool agrees = titles != EVD_TITLE_DIFFERENT && conflicts == 0;
-    if (kind == CUSTOM_ID || kind == EXTERNAL_ID) {
-        bool has_same_name = row->values[NAME] != 0 && row->values[NAME] == study->values[NAME];
-        if (agrees || titles == EVD_TITLE_EQUAL || has_same_name) return FIT_LOCAL_ID;
-        /* Other ids often restart in each file. */
-        return row->values[COVIDENCE] != 0 && study->values[COVIDENCE] != 0 && !study->is_row ? FIT_DOUBTFUL : FIT_NONE;
-    }
-    if (!agrees) {
-        const struct evd_text a = row->holder.title_key, b = study->holder.title_key;
-        return conflicts == 0 && !study->is_row && (has_most_words(a, b) || has_most_words(b, a)) ? FIT_DOUBTFUL
-                                                                                                  : FIT_NONE;
-    }
+    bool agrees = (kind == TITLE || titles != EVD_TITLE_DIFFERENT) && conflicts_of(row, study) == 0;
+    if (kind == CUSTOM_ID || kind == EXTERNAL_ID)
+        return agrees || titles == EVD_TITLE_EQUAL || share(row, study, NAME) ? FIT_LOCAL_ID : FIT_NONE;
+    if (!agrees) return FIT_NONE;
+    if (kind == TITLE) return has_all_fields(row, study) ? FIT_ALL_FIELDS : FIT_TITLE;
     if (kind == NAME) return row->values[TITLE] == 0 && row->has_year_letter ? FIT_TITLE : FIT_AUTHOR_YEAR;
     bool has_unconfirmed_key = row->has_year_letter || row->values[DOI] != 0 || row->values[PMID] != 0;
     return titles == EVD_TITLE_MISSING && has_unconfirmed_key ? FIT_DOUBTFUL : FIT_AUTHOR_YEAR;
+}
+
+/* May the row mean a study that it does not match? Reviewers retype titles, so another title alone rules out nothing.
+ */
+static bool is_doubtful(const struct entry *row, const struct entry *study, enum value kind) {
+    if (share(row, study, COVIDENCE)) return true;
+    if (study->is_row && (kind == TITLE || has_details(row))) return false; /* left to the duplicate search */
+    unsigned differing = differences(row, study), hints = differing & (BIT(JOURNAL) | BIT(ABSTRACT));
+    if (kind != TITLE && differing & IDENTIFIERS) return false;
+    unsigned conflicts = conflicts_of(row, study);
+    /* One conflict may be a slip. With a second, or in another journal, it is another publication. */
+    if (kind == TITLE || kind == STEM) return conflicts == 0 || evd_bits_count(conflicts | hints) == 1;
+    /* A supplement's abstracts share a DOI. */
+    if (kind <= OPEN_ALEX) return kind != DOI || !(conflicts & (BIT(AUTHORS) | BIT(PAGE)));
+    if (conflicts != 0) return false;
+    /* Other ids often restart in each file. */
+    if (kind == CUSTOM_ID || kind == EXTERNAL_ID) return row->values[COVIDENCE] != 0 || study->is_row;
+    if (row->has_year_letter && study->has_year_letter) hints |= differing & BIT(NAME);
+    return hints == 0 || share(row, study, PAGE) || is_shortened(row, study);
+}
+
+static enum fit fit_of(const struct entry *row, const struct entry *study, enum value kind) {
+    if (kind == STEM && !is_reworded(row, study)) return FIT_NONE;
+    enum fit fit = kind == STEM ? FIT_NONE : match_of(row, study, kind);
+    return fit == FIT_NONE && is_doubtful(row, study, kind) ? FIT_DOUBTFUL : fit;
 }
 
 struct search {
@@ -318,7 +406,7 @@ static const struct entry *primary_of(const struct evd_finder *finder, const str
 static void consider(struct search *search, const struct entry *study, enum fit fit) {
     struct evd_found *found = &search->found;
     int order = fit != search->fit ? (int)fit - (int)search->fit : search->is_removed - study->is_removed;
-    if (fit == FIT_NONE || order < 0) return;
+    if (order < 0) return;
     if (order > 0) found->count = 0;
     search->fit = fit;
     search->is_removed = study->is_removed;
@@ -329,19 +417,25 @@ static void consider(struct search *search, const struct entry *study, enum fit 
 
 static void search_key(struct search *search, enum value kind, uint64_t hash) {
     const struct link *link = evd_uuid_map_get(&search->finder->by_key, key_of(kind, hash));
-    for (size_t i = 0; link != NULL && i < MAX_COMPARED; link = link->next, i++)
-        consider(search, primary_of(search->finder, link->entry), fit_of(&search->row, link->entry, kind));
+    /* In a large project, common words would cost each new row thousands of comparisons. */
+    if (kind == STEM && link != NULL && link->count > COMMON_STEM_TITLES) return;
+    for (size_t i = 0; link != NULL && i < MAX_COMPARED; link = link->next, i++) {
+        enum fit fit = fit_of(&search->row, link->entry, kind);
+        if (fit != FIT_NONE) consider(search, primary_of(search->finder, link->entry), fit);
+    }
     search->is_incomplete |= link != NULL;
 }
 
 struct evd_found evd_finder_find(const struct evd_finder *finder, const struct evd_study *row,
                                  struct evd_arena *scratch) {
     struct search search = {.finder = finder, .row = entry_of(row, scratch)};
-    struct evd_text author = search.row.first_author;
+    struct evd_text author = search.row.first_author, title = search.row.holder.title_key;
     for (enum value kind = DOI; kind <= NAME && (kind < TITLE || search.fit < FIT_LOCAL_ID); kind++)
         search_key(&search, kind, search.row.values[kind]);
     for (size_t i = 0; i < AUTHOR_WORDS && author.size_bytes > 0 && search.fit <= FIT_AUTHOR_YEAR; i++)
         search_key(&search, AUTHORS, take_author_year(&author, search.row.values[YEAR]));
+    for (uint64_t stem; search.fit <= FIT_DOUBTFUL && (stem = take_stem(&title)) != 0;)
+        search_key(&search, STEM, stem);
     search.found.is_certain = search.found.count == 1 && search.fit > FIT_DOUBTFUL && !search.is_incomplete;
     return search.found;
 }
