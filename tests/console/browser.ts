@@ -20,9 +20,12 @@ export const faults: string[] = [];
 const downloadsPath = isFirefox ? mkdtempSync(join(tmpdir(), 'evidenced-downloads-')) : '';
 if (isFirefox) process.on('exit', () => rmSync(downloadsPath, { recursive: true, force: true }));
 
+/** The downloads panel would take the focus, and keys would then press no control. */
+const firefoxUserPrefs = { 'browser.download.alwaysOpenPanel': false, 'browser.download.panel.shown': true };
+
 /** The channel drives an unpatched Firefox, over WebDriver BiDi. */
 export const launch = () => isFirefox
-  ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath })
+  ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath, firefoxUserPrefs })
   : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
 
 /** Runs in the page. A test that reads the screen too early then fails on an idle machine too. */

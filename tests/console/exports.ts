@@ -6,6 +6,5 @@ export async function unfoldExports(page: Page): Promise<void> {
   const files = card(page, 'Single files');
   await sees(files, 'For the manuscript');
   await files.locator('.loading').waitFor({ state: 'detached' });
-  await page.bringToFront(); // Firefox lets keys press a control only in the active window
   for (const summary of await files.locator('summary').all()) await summary.press('Enter');
 }
