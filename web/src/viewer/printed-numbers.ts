@@ -15,7 +15,11 @@ const UNKNOWN_BEFORE_NUMBER = /(?!\s)[\p{Cc}\ue000-\uf8ff](?= ?[.·]?\d)/gu;
 const SIGN = String.raw`(?<![\p{L}\d%)\]])[-–—]|(?<![\p{L}\d%)\]] ?)[-–] |(?<!\d)−\s?|(?<!\d )\ufffd |\ufffd`;
 const WHOLE = String.raw`[1-9]\d{0,2}(?:[ \u00a0\u2009\u202f'’]\d{3})+(?!\d)|\d+`;
 const DIGITS = String.raw`(?:${WHOLE})(?:(?:[.,\ufffd]| ?· ?)\d+)*(?:[eE][-−–+]?\d+)?`;
-const NUMBER = new RegExp(String.raw`(?:${SIGN})?(?:(?<![\p{L}\d])[.·])?(?:${DIGITS})`, 'gu');
+const POWER_OR_FRACTION = String.raw` ?[×x] ?10(?=[\^⁻¹²³⁴-⁹])| ?[¼-¾⅐-⅞]`;
+const NUMBER = new RegExp(
+  String.raw`(?:[<>] ?)?(?:${SIGN})?(?:(?<![\p{L}\d])[.·])?(?:${DIGITS})(?:${POWER_OR_FRACTION})?`,
+  'gu',
+);
 
 /** Symbol fonts have their own characters for the decimal point and the minus sign. Keeps all offsets. */
 const withUsualSigns = (text: string): string =>
@@ -73,6 +77,18 @@ function cutNumber(characters: Character[], start: number, end: number): Charact
   return undefined;
 }
 
+/** The dash of 18–65 or day-28, or that of an empty cell, which would read as a minus sign. */
+function hasOtherDash(characters: Character[], start: number, end: number): boolean {
+  const join = (from: number, to: number) =>
+    characters
+      .slice(from, to)
+      .map(({ text }) => text)
+      .join('');
+  const [before, selected] = [join(0, start), join(start, end)];
+  const endsRange = /[\p{L}\d%)\]]$/u.test(before) && /^[-–−][.·]?\d/.test(selected);
+  return endsRange || /(?:^|\t)\s*[-–]\s+[.·]?\d/.test(selected);
+}
+
 function numberProblem(characters: Character[], start: number, end: number): string | undefined {
   const selected = characters.slice(start, end);
   if (selected.some(({ isScript }) => isScript))
@@ -85,6 +101,8 @@ function numberProblem(characters: Character[], start: number, end: number): str
     return 'The font changes between these digits, so some may be a sign or a footnote mark. Type the number as it is printed.';
   if (cut)
     return spacedNumberProblem(text) ?? `Only a part of “${text}” is selected. Select all of it, or type the number.`;
+  if (hasOtherDash(characters, start, end))
+    return 'The dash in the selection may not be a minus sign. Type the number as it is meant.';
   // Unlike a spreadsheet, a PDF may have tabs between only some of its columns.
   return text.includes('\t') ? spacedNumberProblem(text) : undefined;
 }
