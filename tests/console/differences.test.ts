@@ -34,3 +34,12 @@ test('equal numbers of participants suggest that two arms are one, but not two o
   }
   assert.deepEqual([suggested('arm', 3, 9), suggested('outcome', 3, 9), suggested('time', 3, 9), suggested('outcome', 3, 3)], [1, 0, 0, 1]);
 });
+
+test('a suggested pair keeps the time point on the form’s list, whichever reviewer has it', () => {
+  const questions: any[] = [{ id: 'listed', options: [{ outcome: { times: ['6 weeks'] } }] }, { id: 'time', measures: 'time' }, { id: 'mean' }];
+  for (const times of [['6 wk', '6 weeks'], ['6 weeks', '6 wk']]) {
+    const rows: any[] = ['A', 'B'].flatMap((candidate, at) => Object.entries({ time: times[at], mean: 3 })
+      .map(([question, value]) => ({ question, path: [{ question: 'time', element: candidate }], values: [{ candidate, value }] })));
+    assert.deepEqual(suggestPairs(rows, questions).flat().map(({ values }) => values[0]!.value), ['6 wk', '6 weeks']);
+  }
+});

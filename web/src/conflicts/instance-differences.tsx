@@ -42,7 +42,7 @@ export function InstanceDifferences({ rows, view, compact }: Props) {
     <>
       {pairs.length > 0 && (
         <div class="row note info suggestion">
-          <span class="grow">The numbers suggest {[...proposals].join('; ')}.</span>
+          <span class="grow">The numbers suggest {[...proposals].join('; ')}. The second name is kept.</span>
           <Button action={action} kind="primary" onClick={() => pairAll(view, pairs)}>
             Pair them
           </Button>
