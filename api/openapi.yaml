@@ -14031,6 +14031,13 @@ paths:
             default: false
         - $ref: "#/components/parameters/Source"
         - $ref: "#/components/parameters/SkipRefused"
+        - name: addSimilar
+          in: query
+          description: With `importMissing`, a row that resembles a study without matching it is imported as a new study, instead
+            of being refused as `ambiguousMatch`.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:

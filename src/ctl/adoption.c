@@ -9,11 +9,14 @@ static enum evd_ctl_exit load(struct evd_ctl *ctl) {
             return evd_ctl_misuse(ctl, "--import works neither with --dry-run nor with standard input.");
         struct evd_ctl_call call =
             evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_EXTERNAL, evd_ctl_id(ctl, EVD_CTL_OPTION_TO_STAGE), NULL);
-        call.path = evd_text_print(&ctl->arena, "%s?importMissing=true&skipRefused=%s", call.path,
-                                   evd_ctl_has(ctl, EVD_CTL_OPTION_SKIP_REFUSED) ? "true" : "false")
+        call.path = evd_text_print(&ctl->arena, "%s?importMissing=true&skipRefused=%s&addSimilar=%s", call.path,
+                                   evd_ctl_has(ctl, EVD_CTL_OPTION_SKIP_REFUSED) ? "true" : "false",
+                                   evd_ctl_has(ctl, EVD_CTL_OPTION_ADD_SIMILAR) ? "true" : "false")
                         .bytes;
         enum evd_ctl_exit status = evd_ctl_bulk_upload(ctl, call);
         if (status != EVD_CTL_DONE) return status;
+    } else if (evd_ctl_has(ctl, EVD_CTL_OPTION_ADD_SIMILAR)) {
+        return evd_ctl_misuse(ctl, "--add-similar needs --import.");
     }
     return evd_ctl_bulk_upload(
         ctl, evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_EXTERNAL, evd_ctl_id(ctl, EVD_CTL_OPTION_TO_STAGE), "load"));
@@ -28,7 +31,8 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_load = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE) | EVD_CTL_TAKES(COLUMN) |
              EVD_CTL_TAKES(MEMBER) | EVD_CTL_TAKES(REVIEWER) | EVD_CTL_TAKES(IMPORT) | EVD_CTL_TAKES(SOURCE) |
              EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(DELIMITER) | EVD_CTL_TAKES(ENCODING) |
-             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING) | EVD_CTL_TAKES(DECISION) | EVD_CTL_TAKES(SKIP_REFUSED),
+             EVD_CTL_TAKES(SHEET) | EVD_CTL_TAKES(CODING) | EVD_CTL_TAKES(DECISION) | EVD_CTL_TAKES(SKIP_REFUSED) |
+             EVD_CTL_TAKES(ADD_SIMILAR),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE),
     .summary = "Load another tool's decisions and answers into a stage.",
     .details = "Reads a spreadsheet, or a reference file from a tool such as Rayyan or ASReview, into an external "

@@ -309,7 +309,7 @@ test('evidencectl imports, loads and adopts', async () => {
     assert.equal(status, 0, stdout + stderr);
     return stdout;
   }
-  ctl(`load ${file} --import --to-stage ${stage} --column Vote=decision --column Key=externalId --coding -1=exclude --member Ada=${ada.id}`);
+  ctl(`load ${file} --import --add-similar --to-stage ${stage} --column Vote=decision --column Key=externalId --coding -1=exclude --member Ada=${ada.id}`);
   writeFileSync(file, 'Title\nNew\n');
   assert.match(ctl(`load ${file} --to-stage ${stage} --decision exclude --reviewer ${ada.id}`), new RegExp(`EXCLUDES\\n${ada.id} +0 +1\\n`));
   assert.match(ctl(`cutover ${stage} --dry-run`), new RegExp(`decisions:? +2\\n[^]*${ada.id} +0 +2\\n`));

@@ -22,7 +22,8 @@ async function setUp() {
   const ada = await review.member('reviewer'), ben = await review.member('reviewer'), external = new External(review, screening.stage);
   await idle(review);
   const load = (file: string[], ...more: string[]) => external.load(file, `reviewer=${ada.id}`, `member=Ada=${ada.id}`, `member=Bén=${ben.id}`, ...more);
-  const importMissing = async (file: string[]) => (await body(admin.finish(external.loadPath('importMissing=true'), fileOf(file.join('\n'))))).counts.added;
+  const importMissing = async (file: string[], ...more: string[]) =>
+    (await body(admin.finish(external.loadPath('importMissing=true', ...more), fileOf(file.join('\n'))))).counts.added;
   const rowsOf = async (id: string): Promise<Schemas['BulkRowView'][]> => (await body(admin.get(`${path}/bulk-updates/${id}/rows`))).items;
   return { review, screening, external, ada, ben, load, importMissing, rowsOf };
 }
@@ -60,6 +61,16 @@ test('a retyped title or a respelt Covidence number adds no study', async () => 
   assert.equal(await importMissing(file('#1012,Lund 2020,Walking after hip surgery')), 1);
   for (const [row, refusal] of [['1012.0,Lund 2020,The bed trial'], [',Lund 2020,The bed trial', 'ambiguousMatch'], [',,Hip surgery and walking', 'ambiguousMatch']])
     assert.deepEqual([await importMissing(file(row!)), (await load(file(row!), 'dryRun=true')).refusals?.[0]?.code], [0, refusal], row);
+});
+
+test('similar rows are added on request, each study once, but not a row that matches two studies', async () => {
+  const { review, load, importMissing } = await setUp();
+  await review.addStudies([{ title: 'Walking after hip surgery', authors: 'Lund, A', year: 2020 }, { title: 'Editorial', year: 2018 }, { title: 'Editorial', year: 2019 }]);
+  const file = ['Study ID,Title,dose', 'Lund 2020,The bed trial,1', 'Lund 2020,The bed trial,2', ',Hip surgery and walking,3', 'Lund 2020,Walking after hip surgery,4'];
+  const adding = (rows: string[]) => importMissing(rows, 'addSimilar=true');
+  assert.deepEqual([await importMissing(file), await adding(file), await adding(file), await adding(['Title,dose', 'Editorial,1'])], [0, 2, 0, 0]);
+  const { changed, refused } = await load(file);
+  assert.deepEqual([changed, refused], [3, 0]);
 });
 
 test('rows that add no study are no search results in PRISMA, however often the file is sent', async () => {

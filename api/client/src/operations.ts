@@ -44,6 +44,8 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
 export type LoadOptions = Omit<ImportOptions, 'labels'> & {
   /** Load nothing, and import the file's studies that the project lacks. Only then do `source` and `skipRefused` apply. */
   importMissing?: boolean;
+  /** With `importMissing`, a row that only resembles a study is a new study. */
+  addSimilar?: boolean;
   /** What columns hold, as `{ Verdict: 'decision', N: 'question:size' }`. Append `@` and an id for one member's column. */
   targets?: Readonly<Record<string, string>>;
   /** The member id for each reviewer name in the file. */
@@ -108,7 +110,7 @@ export class Operations {
     const { dryRun, delimiter, encoding, sheet, reviewer, decision, mediaType = mediaTypeOf(file) } = options;
     const [map, column, member, coding] = [options.columns, options.targets, options.members, options.coding]
       .map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
-    const importing = options.importMissing ? { importMissing: true, source: options.source, skipRefused: options.skipRefused } : {};
+    const importing = options.importMissing ? { importMissing: true, addSimilar: options.addSimilar, source: options.source, skipRefused: options.skipRefused } : {};
     const query = { dryRun, delimiter, encoding, sheet, reviewer, decision, map, column, member, coding, ...importing };
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }

@@ -20,8 +20,7 @@ struct evd_number_format evd_number_format_parse(struct evd_text code);
 /** A format that workbooks use without defining it. */
 struct evd_number_format evd_number_format_builtin(size_t id);
 
-/** Append the number, padded but unrounded; a date as YYYY-MM-DD. `is_1904`: the workbook counts days from that year.
- */
+/** Append the number, padded but unrounded; a date as YYYY-MM-DD. `is_1904`: days count from that year. */
 enum evd_cell_display evd_number_format_print(struct evd_number_format format, double number, bool is_1904,
                                               struct evd_buffer *out);
 

@@ -36,6 +36,7 @@ operations:
     response: {items: [{externalId: "#412", studyId: *study, stageId: *stage}], next: null}
 
 queries:
+  addSimilar: With `importMissing`, a row that resembles a study without matching it is imported as a new study, instead of being refused as `ambiguousMatch`.
   importMissing: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source` and `skipRefused` apply to that import.
   force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.
   column: "`COLUMN=TARGET`. The targets are `studyId`, `externalId`, `reviewer`, `notes`, `ignore`, `decision`, `reason`, `comment` and `question:ID`. The last four may end in `@` and a member's id."

@@ -373,7 +373,7 @@ const struct evd_command evd_command_load_external_data = {
     .query = EVD_QUERY(&evd_parameter_dry_run, &evd_parameter_delimiter, &evd_parameter_encoding, &evd_parameter_sheet,
                        &evd_parameter_map, &evd_parameter_load_column, &evd_parameter_load_member,
                        &evd_parameter_load_reviewer, &evd_parameter_load_coding, &evd_parameter_load_decision,
-                       &import_missing, &evd_parameter_source, &evd_parameter_skip_refused),
+                       &import_missing, &evd_parameter_source, &evd_parameter_skip_refused, &evd_parameter_add_similar),
     .references = true,
     .body_limit_bytes = EVD_BULK_FILE_BYTES,
     .parse = load_parse,

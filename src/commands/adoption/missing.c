@@ -9,6 +9,8 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/operation_view.h"
 
+const struct evd_parameter evd_parameter_add_similar = {.name = "addSimilar", .kind = EVD_PARAMETER_FLAG};
+
 /* The import's reader does not return the other tool's ids, so a table is read a second time beside it. */
 static void open_table(struct evd_call *call, struct evd_load *load) {
     struct evd_table_options options = evd_file_options(call);
@@ -65,12 +67,14 @@ static void filter_row(struct evd_call *call, struct evd_load *load, struct evd_
     struct evd_study study = evd_load_row_study(load, *row->given, cells, &call->parts.arenas[EVD_LOAD_FINDER_ARENA]);
     struct evd_found found = {.is_certain = true, .count = 1};
     if (!has_study_id(load, cells)) found = evd_load_find_study(load, &study, evd_call_arena(call));
+    bool is_new =
+        found.count == 0 || (found.is_only_similar && evd_call_argument(call, &evd_parameter_add_similar).number != 0);
     if (found.is_certain)
         skip_row(load, row, EVD_TEXT("Its study is in the project or in an earlier row."));
-    else if (found.count > 0)
+    else if (!is_new)
         refuse_row(row, EVD_ERROR_AMBIGUOUS_MATCH,
                    EVD_TEXT("Its study may be in the project or in an earlier row, so it is not added. Correct the row "
-                            "or give its studyId. If it is another study, import it as a search result."));
+                            "or give its studyId. If it is another study, choose to add similar rows."));
     else if (!(evd_study_row_fields(row->given) & (EVD_FIELDS_TITLE | EVD_FIELDS_IDENTIFIERS)))
         refuse_row(row, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER,
                    EVD_TEXT("It has no title or identifier, so it is not added."));

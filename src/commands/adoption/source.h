@@ -60,6 +60,7 @@ struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_stud
 struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, struct evd_arena *scratch);
 
 /* missing.c: the hooks for importing the studies that the project lacks. */
+extern const struct evd_parameter evd_parameter_add_similar;
 struct evd_outcome evd_load_missing_refuse(struct evd_call *call);
 void evd_load_missing_derive(struct evd_call *call);
 

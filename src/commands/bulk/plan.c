@@ -136,11 +136,12 @@ static struct evd_bulk_problem *match_problem(const struct evd_bulk_row *row, co
     struct evd_bulk_problem *problem = evd_bulk_problem_new(arena, is_refused ? match->code : code, NULL);
     problem->candidates = row->candidates;
     if (is_refused || row->candidates.count == 0) return problem;
-    problem->message =
-        evd_text_from(row->candidates.count > 1 ? "Several studies fit this row. Merge them if they are duplicates, or "
-                                                  "add the right one's DOI or studyId to the row."
-                                                : "A study fits this row only in part. If it is the same, correct the "
-                                                  "row or add its studyId. If not, import the row as a search result.");
+    problem->message = evd_text_from(
+        row->candidates.count > 1
+            ? "Several studies fit this row. Merge them if they are duplicates, or "
+              "add the right one's DOI or studyId to the row. If it is none of them, choose to add similar rows."
+            : "A study fits this row only in part. If it is the same, correct the "
+              "row or add its studyId. If not, choose to add similar rows.");
     return problem;
 }
 

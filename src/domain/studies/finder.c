@@ -360,8 +360,7 @@ static enum fit match_of(const struct entry *row, const struct entry *study, enu
     return titles == EVD_TITLE_MISSING && has_unconfirmed_key ? FIT_DOUBTFUL : FIT_AUTHOR_YEAR;
 }
 
-/* May the row mean a study that it does not match? Reviewers retype titles, so another title alone rules out nothing.
- */
+/* May the row mean a study that it does not match? Another title alone rules out nothing: it may be retyped. */
 static bool is_doubtful(const struct entry *row, const struct entry *study, enum value kind) {
     if (share(row, study, COVIDENCE)) return true;
     if (study->is_row && (kind == TITLE || has_details(row))) return false; /* left to the duplicate search */
@@ -434,8 +433,9 @@ struct evd_found evd_finder_find(const struct evd_finder *finder, const struct e
         search_key(&search, kind, search.row.values[kind]);
     for (size_t i = 0; i < AUTHOR_WORDS && author.size_bytes > 0 && search.fit <= FIT_AUTHOR_YEAR; i++)
         search_key(&search, AUTHORS, take_author_year(&author, search.row.values[YEAR]));
-    for (uint64_t stem; search.fit <= FIT_DOUBTFUL && (stem = take_stem(&title)) != 0;)
+    for (uint64_t stem; search.fit <= FIT_DOUBTFUL && !has_details(&search.row) && (stem = take_stem(&title)) != 0;)
         search_key(&search, STEM, stem);
     search.found.is_certain = search.found.count == 1 && search.fit > FIT_DOUBTFUL && !search.is_incomplete;
+    search.found.is_only_similar = search.fit == FIT_DOUBTFUL;
     return search.found;
 }

@@ -2,7 +2,7 @@
 import type { LoadOptions, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { Field, textOf } from '../ui/controls';
+import { Choice, Field, textOf } from '../ui/controls';
 import { Note } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { FIELD_NAMES, pairsOf, rayyanNames, readingOptions } from './file-options';
@@ -33,6 +33,7 @@ export function loadOptions(data: FormData): LoadOptions {
     coding: Object.fromEntries(pairsOf(data, 'coding')) as LoadOptions['coding'],
     reviewer: textOf(data, 'reviewer') || undefined,
     decision: (textOf(data, 'decision') || undefined) as LoadOptions['decision'],
+    addSimilar: data.has('addSimilar'),
   };
 }
 
@@ -72,12 +73,14 @@ export function LoadFields({ stage, columns }: Props) {
   const { api, link } = useProject();
   const [tool, setTool] = useState<keyof typeof TOOLS>(stage.profileId ? 'Rayyan' : 'A spreadsheet');
   const [names, setNames] = useState<string[]>([]);
+  const [addsSimilar, setAddsSimilar] = useState(false);
   const size = useRead(['team size', stage.id], () => readTeamSize(api, stage));
   const isList = tool === 'Covidence' && Boolean(stage.profileId);
   const hasNames = tool === 'Rayyan' || tool === 'A spreadsheet';
 
   async function choose(file?: File) {
     columns.forget();
+    setAddsSimilar(false);
     setNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
   }
 
@@ -145,6 +148,9 @@ export function LoadFields({ stage, columns }: Props) {
           )}
         </Mapping>
       )}
+      <Choice name="addSimilar" checked={addsSimilar} onChange={() => setAddsSimilar(!addsSimilar)}>
+        Add similar rows: I have checked the file, and the rows that resemble a study are other studies
+      </Choice>
       <ReadingOptions reading={columns.reading}>
         <TargetOptions stage={stage} />
       </ReadingOptions>

@@ -22,7 +22,8 @@ struct evd_finder {
 };
 
 struct evd_found {
-    bool is_certain; /* then there is one study */
+    bool is_certain;      /* then there is one study */
+    bool is_only_similar; /* none of them matches, so the row may be a new study */
     size_t count;
     evd_uuid studies[EVD_FINDER_CANDIDATES]; /* a merged study is given as its primary */
 };

@@ -62,6 +62,7 @@ START_TEST(a_row_that_may_be_a_known_study_is_never_new) {
         {NEW, TITLE "|Lund 2020a", "The bed trial|Lund 2020b"},
         {NEW, TITLE "|Lund 2020|||||Gait", "The bed trial|Lund 2020|||||Sleep"},
         {NEW, TITLE "|Lund 2020||10.1/s", "The bed trial|Moe 2020||10.1/s"},
+        {NEW, TITLE, REWORDED "||||12|211|Gait"},
         {NEW, TITLE, "Grip strength in older adults"},
     };
     for (size_t i = 0; i < sizeof examples / sizeof *examples; i++)
