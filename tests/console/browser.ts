@@ -46,11 +46,17 @@ export async function newProfile(browser: Browser): Promise<Page> {
   return context.newPage();
 }
 
-/** Leaves the page first: while a tab closes, Chromium sends the requests that a route would have aborted. */
+/** Leaves the page first, because `close` does not wait for its unload handlers. */
 export async function closeTab(page: Page): Promise<void> {
   await page.goto('about:blank');
   await page.close();
 }
+
+/** Until the page is reloaded or closed. Chromium would then send the requests that a route was about to abort. */
+export const failRequests = (page: Page, urlPart: string) => page.evaluate(part => {
+  const send = window.fetch;
+  window.fetch = (url, options) => String(url).includes(part) ? Promise.reject(new TypeError('Failed to fetch')) : send(url, options);
+}, urlPart);
 
 type Scope = Page | Locator;
 

@@ -7,7 +7,7 @@ import { taskPath } from '../http/support/gold.js';
 import { DICHOTOMOUS } from '../http/support/released-templates.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { attach, audit, click, closeTab, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
+import { attach, audit, click, closeTab, failRequests, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
 
 let page: Page, review: Review, token: string;
 
@@ -17,7 +17,6 @@ async function reopenTab() {
   const closed = page, url = page.url();
   page = await page.context().newPage();
   await closeTab(closed);
-  await page.context().unrouteAll();
   await page.goto(`${url}?token=${token}`);
 }
 
@@ -105,7 +104,7 @@ async function reconcileThroughClosedTab() {
   await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   await visit(page, 'Conflicts');
   await click(page, 'Compare');
-  await page.context().route('**/task/draft', route => route.abort());
+  await failRequests(page, '/task/draft');
   await question(page, 'Aspirin: Mean').getByRole('textbox').fill('72,5');
   await audit(page, 'grid-comparison');
   await reopenTab();

@@ -6,7 +6,7 @@ import { until } from '../http/locks/cluster.js';
 import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { audit, click, closeTab, faults, launch, MARKUP, newProfile, sees, skip, textbox } from './browser.js';
+import { audit, click, closeTab, failRequests, faults, launch, MARKUP, newProfile, sees, skip, textbox } from './browser.js';
 import { voteByKeys } from './keyboard.js';
 
 const ABSTRACT = `Adults with asthma were randomised to breathing exercises or usual care. Mice were not studied. ${MARKUP} `.repeat(14);
@@ -56,7 +56,7 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
   const skipped = await press(page, 's');
   await sees(page, 'You have screened 1, 5 are left');
 
-  await page.route('**/decision', route => route.abort());
+  await failRequests(page, '/decision');
   const unsent = await press(page, 'i'), refused = await press(page, 'i');
   await sees(page, '2 votes are waiting for the server');
   const context = page.context();

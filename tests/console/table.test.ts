@@ -77,7 +77,7 @@ story('one click hands in the numbers that were typed last', async () => {
     await page.setViewportSize({ ...LAPTOP, height: 1600 });
     await cell(page, 'Pain, 12 weeks, Placebo: Mean').fill(text);
     const button = (await page.getByRole('button', { name }).boundingBox())!;
-    await Promise.all([page.waitForResponse(response => response.url().endsWith('/complete') && response.ok(), { timeout: 10_000 }),
+    await Promise.all([page.waitForResponse(response => response.url().endsWith('/complete') && response.ok()),
       page.mouse.click(button.x + 10, button.y + 10, { delay: 100 })]);
   }
   for (const person of [ada, ben]) {
