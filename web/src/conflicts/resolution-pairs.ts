@@ -64,8 +64,10 @@ export function suggestPairs(rows: Row[], questions: Question[]): [Row, Row][] {
   // With three candidates, all join one instance: pairs do not chain.
   const direct = clear.filter(({ other }) => !clear.some(({ row }) => row === other));
   const pairs = [...new Map(direct.map(({ row, other }) => [row, other]))];
-  // The second name is kept, and a time point on the form's list is the one that other studies have.
-  const listed = questions.flatMap(({ options = [] }) => options.flatMap(({ outcome }) => outcome?.times ?? []));
+  // The second name is kept, and a name on the form's list is the one that other studies have.
+  const listed = questions.flatMap(({ options = [] }) =>
+    options.flatMap(({ label, outcome }) => (outcome ? [label, ...(outcome.times ?? [])] : [])),
+  );
   const isListed = ({ values }: Row) => listed.includes(String(values[0]!.value));
   const hasOnePartner = (row: Row) => pairs.filter(([, other]) => other === row).length === 1;
   return pairs.map(([row, other]) =>
