@@ -7,7 +7,7 @@ import { approve } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { audit, click, sees, textbox, visit } from './browser.js';
+import { audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 const UNSENT = 'are only in this browser';
@@ -19,13 +19,10 @@ async function leaveFor(page: Page, name: string) {
 
 async function typeOfflineAndLeave(page: Page, value: string) {
   await textbox(page, 'Participants').waitFor();
-  await page.route('**/v1/**', route => route.abort());
+  await failRequests(page, '/v1/');
   await textbox(page, 'Participants').fill(value);
   await leaveFor(page, 'Studies');
   await sees(page, UNSENT);
-  // Ends the last attempts, which would otherwise succeed once the connection is back.
-  await page.reload();
-  await page.unrouteAll();
   await page.reload();
 }
 
@@ -97,4 +94,14 @@ story('a finding, a query and a change request name the outcome and the arm', as
   await sees(lead, 'Events (Death, 1 year, Drug): 16 (was 61)');
   await sees(lead, 'n (Death, 1 year, Placebo): 91 is removed');
   await audit(lead, 'change-request');
+});
+
+story('a stage that was completed in another tab can be reopened without a reload', async () => {
+  const { review } = await Extraction.done(daemon, 1);
+  await approve(review);
+  const page = await open(review.admin, `/projects/${review.project}/inbox`);
+  await page.getByRole('navigation').waitFor();
+  await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
+  await visit(page, 'Stages');
+  await page.getByRole('button', { name: 'Reopen' }).waitFor();
 });

@@ -20,7 +20,7 @@ export type Project = {
 export const ProjectContext = createContext<Project | null>(null);
 export const useProject = (): Project => useContext(ProjectContext)!;
 
-/** For a page that shows every stage, since a colleague may have added or replaced one. */
+/** For a page that shows every stage, since a colleague may have added, replaced or completed one. */
 export function useFreshProject(): Project {
   const project = useProject();
   useEffect(() => void project.refresh(), []);

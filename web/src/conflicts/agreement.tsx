@@ -1,6 +1,6 @@
 // How far the reviewers agreed, before any conflict was resolved.
 import type { Schemas } from '@evidenced/client';
-import { useProject } from '../context';
+import { useFreshProject, useProject } from '../context';
 import { Card, Empty, Loaded, Page, Table, Totals } from '../ui/layout';
 import { useRead } from '../ui/query';
 import { nameOf, useMembers } from '../ui/members';
@@ -79,7 +79,7 @@ function FormAgreement({ form }: { form: string }) {
 }
 
 export function AgreementPage() {
-  const { stages, hasRole } = useProject();
+  const { stages, hasRole } = useFreshProject();
   return (
     <Page
       title="Agreement"

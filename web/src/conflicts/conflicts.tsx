@@ -1,7 +1,7 @@
 // The reconciler's queues, and the adjudication of a screening conflict.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { useProject } from '../context';
+import { useFreshProject, useProject } from '../context';
 import { Assignment } from './assignment';
 import { MergedOutcomes } from './merged-outcomes';
 import { QuoteList } from '../quotes/quote-list';
@@ -74,7 +74,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
 }
 
 export function ConflictsPage() {
-  const { stages } = useProject();
+  const { stages } = useFreshProject();
   return (
     <Page
       title="Conflicts"

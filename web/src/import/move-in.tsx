@@ -1,7 +1,7 @@
 // Moving in: choosing the stage that takes the work of another tool.
 import type { Schemas } from '@evidenced/client';
 import { problemOf, type ProjectApi } from '../api';
-import { useProject } from '../context';
+import { useFreshProject } from '../context';
 import { Button } from '../ui/controls';
 import { useNavigate } from '../ui/hooks';
 import { Badge, Card, Page } from '../ui/layout';
@@ -35,7 +35,7 @@ async function externalCopy(api: ProjectApi, stage: Stage): Promise<string> {
 }
 
 export function MoveInPage() {
-  const { api, link, stages, refresh } = useProject();
+  const { api, link, stages, refresh } = useFreshProject();
   const navigate = useNavigate();
 
   async function begin(stage: Stage) {

@@ -1,10 +1,10 @@
-import { useProject } from '../context';
+import { useFreshProject } from '../context';
 import { Card, Page, PagedList } from '../ui/layout';
 import { ChangeRequestItem } from './change-request-item';
 import { StudyFinder } from '../ui/study-finder';
 
 export function ChangeRequestsPage() {
-  const { api, link, stages, hasRole } = useProject();
+  const { api, link, stages, hasRole } = useFreshProject();
   const completed = stages.filter(({ status }) => status === 'Completed');
   return (
     <Page title="Change requests" lead="Work in a completed stage changes only when an administrator approves.">

@@ -1,6 +1,6 @@
 import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { useProject } from '../context';
+import { useFreshProject, useProject } from '../context';
 import { nameOf } from '../ui/members';
 import { StudyTitle } from '../ui/study-link';
 import { ProgressBars } from '../work/progress';
@@ -167,7 +167,7 @@ function StageCard({ stage, members }: Props) {
 }
 
 export function StagesPage() {
-  const { api, link, stages, refresh } = useProject(),
+  const { api, link, stages, refresh } = useFreshProject(),
     members = useRead(['members'], () => api.all('/members', {}));
   return (
     <Page
