@@ -21,14 +21,14 @@ static int32_t plain_point(int32_t point) {
 static size_t count_whole_digits(const char *text) {
     size_t count = strspn(text, DIGITS), fraction = 0;
     const char *at = text + count, separator = *at;
-    const char *exponent = strpbrk(at, "Ee");
+    const char *exponent = at + strcspn(at, "Ee");
     uint64_t shift = 0;
     if (count == 0) return 0;
-    if (exponent == NULL && count <= 3 && *text != '0' && strspn(at, ",. '") > 0)
+    if (*exponent == '\0' && count <= 3 && *text != '0' && strspn(at, ",. '") > 0)
         for (; *at == separator && strspn(at + 1, DIGITS) == 3; at += 4)
             count += 3;
     if (*at == '.' || *at == ',') fraction = strspn(++at, DIGITS);
-    if (at + fraction == exponent && exponent[1] == '+') {
+    if (at + fraction == exponent && *exponent != '\0' && exponent[1] == '+') {
         if (!evd_text_to_u64(evd_text_from(exponent + 2), &shift)) return 0;
     } else if (at[fraction] != '\0') {
         return 0;
