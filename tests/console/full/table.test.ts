@@ -148,7 +148,7 @@ story('publishing opens the next comparison', async () => {
   await review.addStudies([{ title: 'A second trial' }]);
   for (const study of review.studies) for (const person of [ada, ben]) await complete(review, person, study, { size: 40 });
   const page = await show(ada, 'reconcile');
-  await submit(page, 'Publish');
+  await click(page, 'Publish');
   await sees(page, 'A second trial');
   await submit(page, 'Publish');
   await sees(page, 'No extractions are waiting');
