@@ -15,6 +15,12 @@
 #include "export/stream.h"
 #include "export/study_labels.h"
 
+/* The undecided change requests: the oldest EVD_LIMIT_PAGE of each stage, without their texts. */
+struct evd_open_changes {
+    struct evd_change_request *items;
+    size_t count;
+};
+
 /* Carried from run to run, in the call's arena. */
 struct evd_checks {
     struct evd_checklist *checklist;
@@ -25,6 +31,7 @@ struct evd_checks {
     struct evd_uuids forms; /* published, and in a stage */
     size_t next_form;
     struct evd_uuids members; /* former ones too */
+    struct evd_open_changes requests;
     bool is_flow_incomplete;
     struct evd_value after[2];  /* index values of the pass's last record; its id is in stream->part.after */
     struct evd_uuid_map paired; /* the studies of open duplicate pairs; each has a digest of its partners */
@@ -43,17 +50,9 @@ extern const struct evd_export_source evd_source_check_project, evd_source_check
     evd_source_check_gold, evd_source_check_results, evd_source_check_studies;
 extern const struct evd_result_format evd_checks_result_format;
 
-struct evd_open_changes {
-    const struct evd_change_request *const *items;
-    size_t count;
-};
-
-/** The undecided change requests of the stages that have a form: the oldest EVD_LIMIT_PAGE of each. Fetches. */
-struct evd_open_changes evd_checks_read_open_changes(struct evd_call *call, const struct evd_workflow *workflow);
-
-/** Notes the changes that members have typed or requested, but that this current gold lacks. Fetches. */
+/** Notes the changes that members have typed, but that this current gold lacks. Fetches. */
 void evd_checks_note_corrections(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
-                                 const struct evd_gold_snapshot *gold, struct evd_open_changes requests);
+                                 const struct evd_gold_snapshot *gold);
 
 /** For the pass that names the studies: count this run's cases now. */
 void evd_checks_flush(struct evd_checks *checks);

@@ -1,11 +1,13 @@
-/* Checks for corrections that stopped short of gold: in a draft, a conflict copy, a change request or a Save. */
+/* Checks for corrections that stopped short of gold: in a draft, a conflict copy or a Save. */
 #include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/reconciliation/comparison.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/draft_copies.h"
 #include "export/checks.h"
 
 /* Only administrators get the name: a reconciler must not learn who the candidates are. */
@@ -38,40 +40,14 @@ static void note(struct evd_call *call, struct evd_checks *checks, const struct 
     evd_checks_note(checks, observed);
 }
 
-/* Change requests. */
-
-struct evd_open_changes evd_checks_read_open_changes(struct evd_call *call, const struct evd_workflow *workflow) {
-    struct evd_open_changes all = {0};
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_settings_version *settings = workflow->stages[i].settings;
-        if (evd_uuid_is_nil(settings->form)) continue;
-        const struct evd_value stage = {.kind = EVD_VALUE_UUID, .uuid = workflow->stages[i].stage->base.id};
-        const struct evd_scan scan = {
-            .index = EVD_INDEX_open_change_requests, .equal = &stage, .equal_count = 1, .limit = EVD_LIMIT_PAGE};
-        const struct evd_change_request *const *found;
-        size_t count;
-        evd_reader_scan(call, &scan, &found, &count);
-        const struct evd_change_request **items =
-            EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_change_request *, all.count + count);
-        for (size_t at = 0; at < all.count + count; at++)
-            items[at] = at < all.count ? all.items[at] : found[at - all.count];
-        all = (struct evd_open_changes){.items = items, .count = all.count + count};
-    }
-    return all;
-}
-
-static bool concerns(const struct evd_change_request *request, const struct evd_gold_snapshot *gold) {
-    return evd_uuid_equal(request->study, gold->study) && evd_uuid_equal(request->form, gold->form);
-}
-
-static void note_requests(struct evd_call *call, struct evd_checks *checks, const struct evd_gold_snapshot *gold,
-                          struct evd_open_changes requests) {
-    for (size_t i = 0; i < requests.count; i++)
-        if (concerns(requests.items[i], gold))
-            note(call, checks, gold,
-                 (struct correction){.author = name_of(call, requests.items[i]->requested_by, EVD_TEXT("A reviewer")),
-                                     .action = "sent a change request, which waits for an administrator’s approval",
-                                     .record = requests.items[i]->base.id});
+/* `version` is a session's version or a gold snapshot. */
+static bool changes_values(struct evd_call *call, const struct evd_draft_content *content, evd_uuid version) {
+    struct evd_answers saved = {0};
+    EVD_WANT(call, PIN_MAP, version, &saved.map);
+    evd_reader_fetch(call);
+    evd_answers_read(call, &saved);
+    size_t count = evd_answers_are_whole(&saved) ? saved.pins.count : 0;
+    return evd_draft_changes_values(content, saved.revisions, count, evd_call_arena(call));
 }
 
 /* Reviewers. */
@@ -82,12 +58,14 @@ struct completed_form {
     const struct evd_session_draft *draft;
 };
 
-static void note_draft(struct evd_call *call, struct evd_checks *checks, struct completed_form form,
-                       struct evd_open_changes requests) {
+static void note_draft(struct evd_call *call, struct evd_checks *checks, struct completed_form form) {
     if (evd_draft_places(form.draft->content) == 0) return;
-    for (size_t i = 0; i < requests.count; i++)
-        if (concerns(requests.items[i], form.gold) && evd_draft_waits_for(form.draft, form.reviewer, requests.items[i]))
+    for (size_t i = 0; i < checks->requests.count; i++) {
+        const struct evd_change_request *request = &checks->requests.items[i];
+        if (evd_uuid_equal(request->study, form.gold->study) && evd_uuid_equal(request->form, form.gold->form) &&
+            evd_draft_waits_for(form.draft, form.reviewer, request))
             return;
+    }
     note(call, checks, form.gold,
          (struct correction){.author = name_of(call, form.reviewer, EVD_TEXT("A reviewer")),
                              .action = "changed a completed form, and has not chosen Complete or Discard",
@@ -96,23 +74,11 @@ static void note_draft(struct evd_call *call, struct evd_checks *checks, struct 
 }
 
 static void note_copies(struct evd_call *call, struct evd_checks *checks, struct completed_form form) {
-    const struct evd_value equal[] = {
-        {.kind = EVD_VALUE_UUID, .uuid = form.draft->session},
-        {.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_copy_state, evd_name_of(EVD_COPY_KEPT))}};
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_draft_copies, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_DRAFT_COPIES + 1};
     const struct evd_draft_copy *const *copies;
-    size_t count;
-    evd_reader_scan(call, &scan, &copies, &count);
-    if (count == 0) return;
-    struct evd_answers saved = {0};
-    EVD_WANT(call, PIN_MAP, form.draft->base_version, &saved.map);
-    evd_reader_fetch(call);
-    evd_answers_read(call, &saved);
-    size_t saved_count = evd_answers_are_whole(&saved) ? saved.pins.count : 0;
+    size_t count = evd_draft_copies_read(call, form.draft->session, &copies);
     evd_uuid differing = evd_uuid_nil();
     for (size_t i = 0; i < count; i++)
-        if (evd_draft_changes_values(copies[i]->content, saved.revisions, saved_count, evd_call_arena(call)))
+        if (changes_values(call, copies[i]->content, form.draft->base_version))
             evd_checklist_add_fact(&differing, evd_uuid_part(&copies[i]->base.id));
     if (evd_uuid_is_nil(differing)) return;
     note(call, checks, form.gold,
@@ -124,7 +90,7 @@ static void note_copies(struct evd_call *call, struct evd_checks *checks, struct
 
 /* A reviewer's Save needs no finding here, because it makes the gold outdated. */
 static void note_reviewers(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
-                           const struct evd_gold_snapshot *gold, struct evd_open_changes requests) {
+                           const struct evd_gold_snapshot *gold) {
     const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(study), gold->form);
     if (summary == NULL) return;
     const struct evd_summary_member *members = summary->members.items;
@@ -137,7 +103,7 @@ static void note_reviewers(struct evd_call *call, struct evd_checks *checks, con
     for (size_t i = 0; i < summary->members.count; i++) {
         if (drafts[i] == NULL) continue;
         const struct completed_form form = {.gold = gold, .reviewer = members[i].reviewer, .draft = drafts[i]};
-        note_draft(call, checks, form, requests);
+        note_draft(call, checks, form);
         note_copies(call, checks, form);
     }
 }
@@ -151,12 +117,23 @@ static bool may_reconcile(struct evd_call *call, evd_uuid member) {
     return evd_authority_has(membership, EVD_CAN_SEE_OTHERS);
 }
 
+/* NULL: the draft holds nothing that gold lacks, or nobody can settle it any more. */
+static const char *draft_action(struct evd_call *call, const struct evd_gold_task *task, evd_uuid author,
+                                const struct evd_reconciliation_draft *draft) {
+    if (draft == NULL || draft->resolution == NULL) return NULL;
+    bool is_reconciler = may_reconcile(call, author);
+    if (evd_task_draft_is_current(task, draft))
+        return is_reconciler ? "changed the comparison, and has not chosen Publish or Discard"
+                             : "changed the comparison, and can no longer publish it. Check the final answers and "
+                               "publish them again";
+    const struct evd_draft_content content = evd_resolution_content(draft->resolution);
+    if (!is_reconciler || !changes_values(call, &content, task->gold)) return NULL;
+    return "has other choices set aside in the comparison, and has not chosen Restore it or Discard it";
+}
+
 static void note_reconcilers(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
                              const struct evd_gold_snapshot *gold) {
     static const char saved[] = "changed the comparison, and has not chosen Publish";
-    static const char typed[] = "changed the comparison, and has not chosen Publish or Discard";
-    static const char orphaned[] =
-        "changed the comparison, and can no longer publish it. Check the final answers and publish them again";
     const struct evd_uuids members = checks->members;
     const struct evd_text anybody = EVD_TEXT("A reconciler");
     const struct evd_gold_task *task = evd_task_find(study, gold->form);
@@ -170,8 +147,8 @@ static void note_reconcilers(struct evd_call *call, struct evd_checks *checks, c
                  &drafts[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < members.count; i++) {
-        if (!evd_task_draft_is_current(task, drafts[i])) continue;
-        const char *action = may_reconcile(call, members.items[i]) ? typed : orphaned;
+        const char *action = draft_action(call, task, members.items[i], drafts[i]);
+        if (action == NULL) continue;
         note(call, checks, gold,
              (struct correction){.author = name_of(call, members.items[i], anybody),
                                  .action = action,
@@ -181,8 +158,7 @@ static void note_reconcilers(struct evd_call *call, struct evd_checks *checks, c
 }
 
 void evd_checks_note_corrections(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,
-                                 const struct evd_gold_snapshot *gold, struct evd_open_changes requests) {
-    note_requests(call, checks, gold, requests);
-    note_reviewers(call, checks, study, gold, requests);
+                                 const struct evd_gold_snapshot *gold) {
+    note_reviewers(call, checks, study, gold);
     note_reconcilers(call, checks, study, gold);
 }

@@ -41,7 +41,7 @@ static struct evd_text value_text(const struct evd_question *question, const str
 }
 
 static void check_candidates(struct evd_call *call, struct evd_checks *checks, const struct evd_workflow *workflow,
-                             const struct evd_gold_head *head, struct evd_open_changes requests) {
+                             const struct evd_gold_head *head) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_study *study;
     const struct evd_form *form;
@@ -53,7 +53,7 @@ static void check_candidates(struct evd_call *call, struct evd_checks *checks, c
     if (form == NULL || gold == NULL || gold->retraction.size_bytes > 0) return;
     if (!evd_position_counts(evd_study_form_position(workflow, head->form, study, arena))) return;
     if (!evd_view_sees_form_work(call, workflow, study, head->form)) return;
-    evd_checks_note_corrections(call, checks, study, gold, requests);
+    evd_checks_note_corrections(call, checks, study, gold);
     const struct evd_contradictions found = evd_gold_contradictions_read(call, study, form, gold);
     for (size_t i = 0; i < found.count; i++) {
         const struct evd_question *question = found.items[i].question;
@@ -81,11 +81,10 @@ static void gold_read(struct evd_call *call, const struct evd_export_stream *str
         .index = EVD_INDEX_gold_heads, .after_id = stream->part.after.id, .limit = COMPARISONS_PER_RUN};
     if (!evd_uuid_is_nil(scan.after_id)) scan.after = stream->checks->after;
     evd_reader_scan(call, &scan, &page->heads, &page->count);
-    const struct evd_open_changes requests = evd_checks_read_open_changes(call, workflow);
     for (size_t i = 0; i < page->count; i++) {
         if (!evd_uuids_contain(stream->checks->forms, page->heads[i]->form)) continue;
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        check_candidates(call, stream->checks, workflow, page->heads[i], requests);
+        check_candidates(call, stream->checks, workflow, page->heads[i]);
         evd_reader_scope_end(call, &scope);
     }
 }

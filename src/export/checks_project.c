@@ -1,4 +1,4 @@
-/* Checks of the project as a whole: the flow's warnings, closed screening, and the queue of duplicates. */
+/* Checks of the project as a whole: the flow's warnings, closed screening, change requests and duplicates. */
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/screening/stopping.h"
 #include "evidenced/workflow/merge.h"
@@ -11,6 +11,7 @@ struct project_page {
     const struct evd_form **forms;
     size_t form_count;
     struct evd_uuids members;
+    struct evd_buffer requests; /* of struct evd_change_request */
 };
 
 static struct evd_flow_reads check_flow(struct evd_call *call, struct evd_checks *checks) {
@@ -50,6 +51,31 @@ static void check_closure(struct evd_call *call, struct evd_checks *checks, cons
     evd_checks_note(checks, observed);
 }
 
+/* The finding names no study or member, which could give a vote away. */
+static void check_requests(struct evd_call *call, struct evd_checks *checks, evd_uuid stage, struct evd_buffer *kept) {
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = stage};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_open_change_requests, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE};
+    const struct evd_change_request *const *requests;
+    size_t count;
+    evd_reader_scan(call, &scan, &requests, &count);
+    if (count == 0) return;
+    struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_CHANGE_REQUESTS,
+                                          .stage = stage,
+                                          .detail = evd_text_print(evd_call_arena(call), "%s%zu %s open.",
+                                                                   count == scan.limit ? "At least " : "", count,
+                                                                   count == 1 ? "request is" : "requests are")};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_change_request request = {.study = requests[i]->study,
+                                                   .form = requests[i]->form,
+                                                   .requested_by = requests[i]->requested_by,
+                                                   .requested_at = requests[i]->requested_at};
+        evd_buffer_add(kept, &request, sizeof request);
+        evd_checklist_add_fact(&observed.facts, evd_uuid_part(&requests[i]->base.id));
+    }
+    evd_checks_note(checks, observed);
+}
+
 static bool uses_form(const struct evd_workflow *workflow, evd_uuid form) {
     for (size_t i = 0; i < workflow->count; i++)
         if (evd_uuid_equal(workflow->stages[i].settings->form, form)) return true;
@@ -72,8 +98,11 @@ static void project_read(struct evd_call *call, const struct evd_export_stream *
     page->counted = check_flow(call, stream->checks);
     page->form_count = evd_cut_forms(call, &page->forms);
     const struct evd_workflow *workflow = evd_workflow_read(call);
-    for (size_t i = 0; i < workflow->count; i++)
+    evd_buffer_init(&page->requests, evd_call_arena(call), EVD_KIB);
+    for (size_t i = 0; i < workflow->count; i++) {
         if (workflow->stages[i].settings->closure != NULL) check_closure(call, stream->checks, &workflow->stages[i]);
+        check_requests(call, stream->checks, workflow->stages[i].stage->base.id, &page->requests);
+    }
     size_t used = 0;
     for (size_t i = 0; i < page->form_count; i++)
         if (uses_form(workflow, page->forms[i]->base.id)) page->forms[used++] = page->forms[i];
@@ -97,6 +126,8 @@ static bool project_write(struct evd_call *call, struct evd_export_stream *strea
         checks->forms.items[i] = page->forms[i]->base.id;
     checks->members = page->members;
     checks->members.items = evd_arena_copy(call->arena, page->members.items, page->members.count * sizeof(evd_uuid));
+    checks->requests.items = evd_arena_copy(call->arena, page->requests.bytes, page->requests.size_bytes);
+    checks->requests.count = page->requests.size_bytes / sizeof *checks->requests.items;
     return false;
 }
 

@@ -4,9 +4,11 @@
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/checks.h"
 #include "export/manuscript.h"
@@ -84,6 +86,30 @@ static void check_extractors(struct evd_call *call, struct study_page *page, con
             if (entry->members.items[at].state.value == EVD_SESSION_COMPLETED)
                 EVD_LIST_PUT(evd_call_arena(call), people, NULL, &entry->members.items[at].reviewer);
         check_names(call, page, study->base.id, people, "completed a form");
+    }
+}
+
+static bool has_uncounted_session(const struct evd_form_summary *entry) {
+    for (size_t i = 0; entry != NULL && i < entry->members.count; i++) {
+        const struct evd_summary_member *member = &entry->members.items[i];
+        if (member->state.value == EVD_SESSION_COMPLETED &&
+            !evd_standing_qualifies((enum evd_standing)member->standing.value))
+            return true;
+    }
+    return false;
+}
+
+static void check_standings(struct evd_call *call, const struct study_page *page,
+                            const struct evd_label_candidate *candidate) {
+    const struct evd_study *study = candidate->study;
+    for (size_t i = 0; i < page->checks->forms.count; i++) {
+        const evd_uuid form = page->checks->forms.items[i];
+        if (has_uncounted_session(evd_summary_find(evd_summary_of(study), form)) &&
+            evd_position_counts(evd_position_for_form(page->workflow, form, &candidate->facts, evd_call_arena(call))) &&
+            evd_view_sees_form_work(call, page->workflow, study, form))
+            evd_checks_note(page->checks, (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCOUNTED_SESSIONS,
+                                                                      .form = form,
+                                                                      .study = study->base.id});
     }
 }
 
@@ -209,6 +235,7 @@ static void check_study(struct evd_call *call, struct study_page *page, const st
                             .study = study->base.id,
                             .detail = EVD_TEXT("No screening stage has them, or their full text is still sought.")});
     check_extractors(call, page, candidate->study);
+    check_standings(call, page, candidate);
     if (page->has_flow) compare_with_forms(call, page, candidate, is_included);
     if (is_included || candidate->is_included) check_retraction(call, page->checks, candidate->study);
 }

@@ -109,8 +109,8 @@ async function correcting() {
 }
 
 test('a requested correction is said to wait for approval, with or without its draft', async () => {
-  const { review, ada, session, saved, holder, bases, answers, type, details } = await correcting(), stage = `${review.path}/stages/${review.stage}`;
-  const waits = 'Ada sent a change request, which waits for an administrator’s approval.';
+  const { review, ada, session, saved, holder, bases, answers, type } = await correcting(), stage = `${review.path}/stages/${review.stage}`;
+  const waits = '1 request is open.', details = async () => (await checks(review)).findings.map(({ detail }) => detail);
   await body(review.admin.finish(`${stage}/complete`, { body: {} }));
   const { etag } = await body(type(44, saved.draftEtag!));
   const change = { complete: { ...bases, draft: { etag, holder, writeSeq: 1 }, answers: answers(44) } };
@@ -118,11 +118,48 @@ test('a requested correction is said to wait for approval, with or without its d
   assert.equal((await body(review.admin.get(`${review.path}/change-requests/${id}`))).sessionId, saved.sessionId);
   assert.deepEqual(await details(), [waits]);
   const later = await body(type(45, etag, 2));
-  assert.deepEqual(await details(), [waits, 'Ada changed a completed form, and has not chosen Complete or Discard.']);
+  assert.deepEqual(await details(), ['Ada changed a completed form, and has not chosen Complete or Discard.', waits]);
   await body(ada.ask('DELETE', `${session}/draft`, { body: { holder, etag: later.etag } }));
   assert.deepEqual(await details(), [waits]);
   await body(review.admin.post(`${review.path}/change-requests/${id}/reject`, {}));
   assert.deepEqual(await details(), []);
+});
+
+test('a requested change of a vote is a finding, and a further request ends its acceptance', async () => {
+  const { made: { fullTexts }, review, ada } = await correcting(), stage = `${review.path}/stages/${fullTexts.stage}`, studyId = review.studies[0]!;
+  await body(review.admin.finish(`${stage}/complete`, { body: {} }));
+  const decide = { profileVersion: 1, decision: 'exclude', baseDecision: (await fullTexts.read(ada, studyId)).own!.id };
+  const request = () => body(ada.post(`${stage}/change-requests`, { studyId, reason: 'Not randomised', change: { decide } }));
+  const first = await request(), { findings } = await checks(review);
+  assert.deepEqual(findings.map(({ kind, stageId, studies }) => [kind, stageId, studies]), [['changeRequests', fullTexts.stage, []]]);
+  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: findings[0]!.id, reason: 'It was randomised' }));
+  assert.deepEqual(await open(review), []);
+  await body(review.admin.post(`${review.path}/change-requests/${first.id}/reject`, {}));
+  await request();
+  assert.deepEqual(await open(review), ['changeRequests']);
+});
+
+test('a comparison that a colleague’s Publish overtook is a finding while it has another value', async () => {
+  const { made, review, details } = await correcting(), other = await review.member('reconciler'), task = `${made.task(0)}/task`;
+  const { generation, draftEtag, baseVersion } = (await start(other, made.task(0))).bases, bases = { generation, baseVersion };
+  const typed = await body(other.ask('PUT', `${task}/draft`, { body: { ...bases, draftEtag, resolution: choose({ n: 44 }) } }));
+  await body(other.post(`${task}/release`, { generation }));
+  await reconcile(review.admin, made.task(0), choose({ n: 44 }));
+  assert.deepEqual(await details(), []);
+  await reconcile(review.admin, made.task(0), choose({}));
+  assert.match((await details()).join(), /has other choices set aside in the comparison/);
+  await body(other.ask('PUT', `${task}/draft`, { body: { ...bases, draftEtag: typed.draftEtag, resolution: null } }));
+  assert.deepEqual(await details(), []);
+});
+
+test('completed forms that no longer count are a finding while they are exported', async () => {
+  for (const [completed, expected] of [['keepCounted', []], ['notCounted', ['0']], ['needsUpdating', ['0']]] as const) {
+    const made = await Extraction.done(daemon, 3);
+    await made.vote(1, 'exclude');
+    await made.change(2);
+    await made.mapOption({ policy: { completed } });
+    assert.deepEqual((await ofKind(made.review, 'uncountedSessions')).flatMap(({ studies }) => studies.map(({ title }) => title)), expected);
+  }
 });
 
 test('a conflict copy with another value is a finding, and its acceptance holds for every caller', async () => {

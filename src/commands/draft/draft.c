@@ -63,18 +63,6 @@ struct evd_text evd_draft_keeping_member(struct evd_call *call, const struct evd
     return evd_buffer_text(out);
 }
 
-size_t evd_draft_copies_count(struct evd_call *call, evd_uuid session) {
-    struct evd_value equal[] = {
-        {.kind = EVD_VALUE_UUID, .uuid = session},
-        {.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_copy_state, evd_name_of(EVD_COPY_KEPT))}};
-    struct evd_scan scan = {
-        .index = EVD_INDEX_draft_copies, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_DRAFT_COPIES + 1};
-    const struct evd_draft_copy *const *copies;
-    size_t count;
-    evd_reader_scan(call, &scan, &copies, &count);
-    return count;
-}
-
 /* Refusals. */
 
 struct evd_text evd_draft_members(struct evd_call *call, const struct evd_session_draft *draft) {

@@ -39,9 +39,6 @@ void evd_draft_keeping_write(struct evd_call *call, const struct evd_draft_keepi
 /** "copyId" of what is kept, for a refusal's members; null when nothing is. */
 struct evd_text evd_draft_keeping_member(struct evd_call *call, const struct evd_draft_keeping *keeping);
 
-/** How many copies of the session are kept; counted up to one beyond the limit. */
-size_t evd_draft_copies_count(struct evd_call *call, evd_uuid session);
-
 /** "etag", "writeSeq", "holder", "leaseGeneration", "leaseExpiresAt" of the draft as it is stored. */
 struct evd_text evd_draft_members(struct evd_call *call, const struct evd_session_draft *draft);
 

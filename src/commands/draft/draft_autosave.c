@@ -9,6 +9,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/draft_copies.h"
 
 #include <assert.h>
 
@@ -116,7 +117,8 @@ static void read_copy(struct evd_call *call, struct autosave *state, enum evd_co
         evd_draft_keeping_want(call, &state->keeping);
     EVD_WANT(call, FORM_SESSION, state->session_id, &state->session);
     evd_reader_fetch(call);
-    state->copies = evd_draft_copies_count(call, state->session_id);
+    const struct evd_draft_copy *const *copies;
+    state->copies = evd_draft_copies_read(call, state->session_id, &copies);
 }
 
 struct evd_outcome evd_draft_session_room(struct evd_call *call) {
