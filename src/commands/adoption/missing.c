@@ -74,7 +74,7 @@ static void filter_row(struct evd_call *call, struct evd_load *load, struct evd_
     else if (!is_new)
         refuse_row(row, EVD_ERROR_AMBIGUOUS_MATCH,
                    EVD_TEXT("Its study may be in the project or in an earlier row, so it is not added. Correct the row "
-                            "or give its studyId. If it is another study, choose to add similar rows."));
+                            "or give its studyId. If it only resembles that study, choose to add similar rows."));
     else if (!(evd_study_row_fields(row->given) & (EVD_FIELDS_TITLE | EVD_FIELDS_IDENTIFIERS)))
         refuse_row(row, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER,
                    EVD_TEXT("It has no title or identifier, so it is not added."));

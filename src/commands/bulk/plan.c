@@ -139,7 +139,7 @@ static struct evd_bulk_problem *match_problem(const struct evd_bulk_row *row, co
     problem->message = evd_text_from(
         row->candidates.count > 1
             ? "Several studies fit this row. Merge them if they are duplicates, or "
-              "add the right one's DOI or studyId to the row. If it is none of them, choose to add similar rows."
+              "add the right one's DOI or studyId to the row. If it only resembles them, choose to add similar rows."
             : "A study fits this row only in part. If it is the same, correct the "
               "row or add its studyId. If not, choose to add similar rows.");
     return problem;
