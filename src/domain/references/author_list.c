@@ -255,10 +255,9 @@ static bool readings_agree(struct person a, struct person b) {
 enum { SAME_PERSON = 1, IF_REORDERED = 2 };
 
 /* The alternative reading is certain when the other name spells out both parts, or the comma follows a particle. */
-static unsigned compare_alternative(struct evd_text name, struct person other) {
+static unsigned compare_alternative(struct evd_text name, struct evd_text surname, struct person other) {
     const struct person alternative = person_of(name, true);
     if (!readings_agree(alternative, other)) return 0;
-    const struct evd_text surname = person_of(name, false).surname;
     bool is_certain = contains(name, ',')
                           ? surnames_agree(surname, other.surname) || starts_with_particle(last_word(surname))
                           : has_same_letters(alternative.given, other.given);
@@ -266,8 +265,9 @@ static unsigned compare_alternative(struct evd_text name, struct person other) {
 }
 
 static unsigned compare_people(struct evd_text a, struct evd_text b) {
-    if (readings_agree(person_of(a, false), person_of(b, false))) return SAME_PERSON;
-    return compare_alternative(a, person_of(b, false)) | compare_alternative(b, person_of(a, false));
+    const struct person first = person_of(a, false), second = person_of(b, false);
+    if (readings_agree(first, second)) return SAME_PERSON;
+    return compare_alternative(a, first.surname, second) | compare_alternative(b, second.surname, first);
 }
 
 static unsigned find_person(struct evd_text list, struct evd_text name) {
