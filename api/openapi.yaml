@@ -39307,6 +39307,7 @@ components:
         - `heldByAnotherStudy`: Another study of the project holds this identifier.
         - `ambiguousMatch`: Several studies share this identifier, and a title is needed to choose between them.
         - `sharedIdentifier`: A study has the same identifier but another title, authors or pages, so this record is a separate study.
+        - `subtitleNotCompared`: It matches a study that was stored without a subtitle. If it is another publication, undo this import and give the record a DOI or custom id.
         - `tooManyHolders`: The limit of 2,000 studies that share one identifier is reached.
         - `tooManyTags`: The limits are 500 tags on a study and 500 tag names for one member.
         - `studyLocked`: A bulk update has locked this study, so it was not changed. Repeat this when the update has finished.
@@ -39488,6 +39489,7 @@ components:
         - heldByAnotherStudy
         - ambiguousMatch
         - sharedIdentifier
+        - subtitleNotCompared
         - tooManyHolders
         - tooManyTags
         - studyLocked

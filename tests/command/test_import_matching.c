@@ -391,9 +391,12 @@ static evd_uuid import_as_released(const char *csv) {
 START_TEST(a_file_that_a_release_imported_matches_again) {
     begin();
     (void)import_as_released("title\nAtlas\n");
-    (void)import("title,publisher\nAtlas,North\n", "0 1 0");
+    ck_assert_str_eq(reported(import("title,publisher\nAtlas,North\n", "0 1 0"), "matched", "code"), "");
     (void)import_as_released("title\nStroke\n");
-    (void)import("@book{a,\n title = {Stroke},\n subtitle = {The arm}\n}\n", "0 1 0");
+    evd_uuid book = import("@book{a,\n title = {Stroke},\n subtitle = {The arm}\n}\n", "0 1 0");
+    ck_assert_str_eq(reported(book, "matched", "code"), "subtitleNotCompared");
+    (void)undo(book);
+    (void)import("@book{a,\n title = {Stroke},\n subtitle = {The arm},\n doi = {10.1/arm}\n}\n", "1 0 0");
     evd_uuid trial = import_as_released("title\nDrug Q\n");
     (void)import("NCT Number,Study Title\nNCT09000001,Drug Q\nNCT09000002,Drug Q\n", "1 1 0");
     ck_assert(evd_text_equal(study_of(trial)->custom_id, EVD_TEXT("NCT09000001")));

@@ -164,6 +164,7 @@ struct search {
     struct candidate *best;
     enum evd_title_match agreement;
     unsigned held, full, ambiguous, leading; /* has holders; at the limit; cannot choose; leads to a study */
+    bool lacks_subtitle;                     /* `best` is a repeat only under the title that an earlier release read */
 };
 
 /* Returns the number of holders. */
@@ -216,6 +217,10 @@ static struct candidate *find_former_repeat(const struct evd_matcher *matcher, c
                                                                                                         : NULL;
 }
 
+static bool is_continued(struct evd_text title, struct evd_text longer) {
+    return longer.size_bytes > title.size_bytes && evd_text_starts_with(longer, title);
+}
+
 static void search_repeat(struct search *search, const struct evd_matcher *matcher,
                           const struct evd_match_record *record) {
     const struct repeat *variant = evd_uuid_map_get(&matcher->repeats, record->variant),
@@ -224,6 +229,8 @@ static void search_repeat(struct search *search, const struct evd_matcher *match
         search->best = variant->study;
     } else if (first == NULL) {
         search->best = find_former_repeat(matcher, record);
+        search->lacks_subtitle =
+            search->best != NULL && is_continued(search->best->keys.title_key, record->holder.title_key);
     } else if (first->digest == record->digest || first->digest == 0 || record->digest == 0) {
         search->best = first->study;
     } else { /* An export has lost the values that were not read, but its own rows are different studies. */
@@ -288,11 +295,12 @@ static struct evd_match match_best(struct evd_matcher *matcher, const struct evd
         record->holder.fields & best->keys.fields & EVD_FIELDS_DOI_AND_PMID)
         return refused(EVD_ERROR_CUSTOM_ID_OF_ANOTHER);
     struct evd_match match = {.result = EVD_ROW_MATCHED,
-                              .code = EVD_ERROR_MATCHES_TWO_STUDIES,
+                              .code =
+                                  elsewhere != merged ? EVD_ERROR_MATCHES_TWO_STUDIES : EVD_ERROR_SUBTITLE_NOT_COMPARED,
                               .study = best->keys.study,
                               .withheld = elsewhere | search->full | search->ambiguous,
                               .is_stored = best->is_stored,
-                              .has_warning = elsewhere != merged};
+                              .has_warning = elsewhere != merged || search->lacks_subtitle};
     match.secondary = add_secondary(matcher, best, record, ~match.withheld);
     if (matcher->merges) fill(matcher, best, record, match.withheld);
     return match;
